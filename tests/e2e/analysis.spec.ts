@@ -87,7 +87,7 @@ test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@qu
   await utilizationButton.click();
   const explanation = page.getByRole("region", { name: "Explanation: Redirect API: utilization" });
   await expect(explanation).toBeFocused();
-  await expect(explanation).toContainText("ρ = d / c");
+  await expect(explanation).toContainText("demand / capacity");
   await expect(explanation).toContainText(/54% = 34,700\/s \/ 64,000\/s/u);
   await expect(explanation.getByRole("listitem").filter({ hasText: "instances" }).first()).toContainText(
     "set in this design",

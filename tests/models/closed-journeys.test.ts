@@ -65,8 +65,8 @@ describe("a closed journey in a design file", () => {
       { design, report, catalog },
       { of: "journey", id: "j", figure: "offeredPerSecond" },
     );
-    expect(explanation?.formula).toContain("X = N / (Z + R)");
-    expect(explanation?.values.find(({ symbol }) => symbol === "N*")?.value).toBe("27.5");
+    expect(explanation?.formula).toContain("users / (think time + mean latency)");
+    expect(explanation?.assumptions[0]?.value).toMatch(/^20 users/);
   });
 });
 

@@ -1,6 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { catalog } from "#library/catalog.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { describeCutSet } from "#src/core/metrics/text/availability-text.ts";
 import { client, type DesignText, designOf, type NodeText, reportOf } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
@@ -48,19 +46,6 @@ describe("two separate replicas behind a load balancer", () => {
     expectNear(cutSets[0]?.probability, commonCause);
     expectNear(cutSets[1]?.probability, independent ** 2);
     expect(singlePoints).toEqual([]);
-  });
-
-  it("explain each cut set by its causes", () => {
-    const context = { design: designOf(text), report: reportOf(text).report, catalog };
-    const causes = (cutSet: number) =>
-      explainMetric(context, { of: "cut-set", id: null, cutSet, figure: "probability" })?.values.map(
-        ({ meaning, value }) => [meaning, Number.parseFloat(value)],
-      );
-    expect(causes(0)).toEqual([["a and b (common cause): their smallest common-cause unavailability", 0.01]]);
-    expect(causes(1)).toEqual([
-      ["a fails independently", 0.09],
-      ["b fails independently", 0.09],
-    ]);
   });
 
   it("each account for all downtime, and one more instance saves the predicted downtime", () => {

@@ -3,12 +3,7 @@ import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts
 import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { circuitBreakerMetrics } from "#src/core/metrics/definitions/circuit-breaker-metrics.ts";
 import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
-import {
-  costLineMetrics,
-  costMetrics,
-  elementCostMetric,
-  journeyCostMetrics,
-} from "#src/core/metrics/definitions/cost-metrics.ts";
+import { costMetrics, edgeCostMetric, journeyCostMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
 import { designMetrics, saturationLoadMetric } from "#src/core/metrics/definitions/design-metrics.ts";
 import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
@@ -27,11 +22,7 @@ import { priorityMetrics, quotaMetrics } from "#src/core/metrics/definitions/pri
 import { rateLimitMetrics } from "#src/core/metrics/definitions/rate-limit-metrics.ts";
 import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
 import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
-import {
-  quorumMissMetric,
-  replicaMetrics,
-  staleReadMetric,
-} from "#src/core/metrics/definitions/replication-metrics.ts";
+import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/replication-metrics.ts";
 import { retryMetrics } from "#src/core/metrics/definitions/retry-metrics.ts";
 import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
 import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
@@ -94,9 +85,6 @@ export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[
     ]),
     ...edges.flatMap(bindEdgeMetrics),
     ...bindMetrics("cost", costMetrics, cost, {}),
-    ...cost.lines.flatMap((line) =>
-      bindMetrics("cost-line", costLineMetrics, line, { id: line.id, resource: line.resource, label: line.label }),
-    ),
     ...bindDataMetrics(data),
   ];
 }
@@ -106,7 +94,7 @@ function bindJourneyMetrics(journey: AnalysisReport["journeys"][number]): readon
   return [
     ...bindMetrics("journey", journeyMetrics, journey, { id }),
     ...bindMetrics("journey-cost", journeyCostMetrics, journey, { id }),
-    ...bindMetrics("closed", closedJourneyMetrics, closed === null ? null : journey, { id }),
+    ...bindMetrics("closed", closedJourneyMetrics, closed, { id }),
     ...paths.flatMap((row, path) => bindMetrics("path", pathMetrics, row, { journey: id, path })),
     ...breakdown.flatMap((hop) => bindMetrics("hop", hopMetrics, hop, { journey: id, node: hop.node })),
     ...targets.flatMap((row, target) => bindMetrics("target", { actualMs: latencyTargetMetric }, row, { id, target })),
@@ -118,7 +106,7 @@ function bindNodeMetrics(node: AnalysisReport["nodes"][number]): readonly BoundM
   return [
     ...bindMetrics("node", nodeMetrics, node, { id }),
     ...bindMetrics("work", workloadMetrics, node, { id }),
-    ...bindMetrics("imbalance", imbalanceMetrics, imbalance === null ? null : node, { id }),
+    ...bindMetrics("imbalance", imbalanceMetrics, imbalance, { id }),
     ...bindMetrics("rate-limit", rateLimitMetrics, rateLimit, { id }),
     ...bindMetrics("cache", cacheMetrics, cache ?? null, { id }),
     ...bindMetrics("backlog", backlogMetrics, backlog, { id }),
@@ -131,7 +119,7 @@ function bindEdgeMetrics(edge: AnalysisReport["edges"][number]): readonly BoundM
   const { id, circuitBreaker } = edge;
   return [
     ...bindMetrics("edge", edgeMetrics, edge, { id }),
-    ...bindMetrics("edge-cost", { monthlyCost: elementCostMetric }, edge, { id }),
+    ...bindMetrics("edge-cost", { monthlyCost: edgeCostMetric }, edge, { id }),
     ...bindMetrics("connections", connectionMetrics, edgeResourceUsage(edge, "connections"), { id }),
     ...bindMetrics("link", linkMetrics, edgeResourceUsage(edge, "link"), { id }),
     ...bindMetrics("circuit-breaker", circuitBreakerMetrics, circuitBreaker, { id }),
@@ -148,10 +136,7 @@ function bindDataMetrics(data: AnalysisReport["data"]): readonly BoundMetric[] {
       ...bindMetrics("copy", replicaMetrics, replica, { id: replica.edge }),
       ...stale(replica.edge, replica),
     ]),
-    ...data.quorums.flatMap((store) => [
-      ...bindMetrics("quorum", { missProbability: quorumMissMetric }, store, { id: store.node }),
-      ...stale(store.node, store),
-    ]),
+    ...data.quorums.flatMap((store) => stale(store.node, store)),
     ...data.journeys.flatMap(({ id, sources }) =>
       sources.flatMap((source) => bindMetrics("read-source", readSourceMetrics, source, { id, node: source.node })),
     ),

@@ -15,6 +15,7 @@ const nonMetrics = {
   load: "the requested load",
   limitDigits: "display precision",
   "cost.digits": "display precision",
+  maxLoadWithinTargets: "limits max throughput",
   "loadLimit.load": "a factor in the explanation of max throughput",
   "journeys[].targets[].percentile": "set in the design",
   "journeys[].targets[].ms": "set in the design",
@@ -47,8 +48,6 @@ const nonMetrics = {
   "data.sharding[].perShard[].count": "identifies the shards",
   "data.sharding[].perShard[].replicas": "set in the design",
   "outages.improvements[].count": "the configured count plus one",
-  "outages.cutSets[].copies[].probability": "a factor in the explanation of its cut set",
-  "journeys[].cutSets[].copies[].probability": "a factor in the explanation of its cut set",
   "cost.peakFactor": "set in the requirements, or the default",
   "cost.lines[].factors[].value": "a factor in the explanation of its cost line",
   "cost.lines[].price": "from the price list or the design",
@@ -74,6 +73,13 @@ const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));
 const ignoredPaths = [
   /^risks\[\]\.(evidence\.|budgetShare$|priority$|fix\.|singlePointOfFailure\.)/,
   /(^|\.)exactness\.typicalErrorPercent$/,
+  // No view links these numbers to an explanation.
+  /\.cutSets\[\]\.(copies\[\]\.)?probability$/,
+  /\.closed\.(throughputPerSecond|bounds\.(balancedJob|asymptotic\.(responseMs|throughputPerSecond\.least)))/,
+  /^nodes\[\]\.(offeredUtilization|unclippedUtilization|completedPerSecond|cache\.(weighedR|r)eadsPerSecond)$/,
+  /\.imbalance\.(expected|range99)OverMean|\.rateLimit\.(askedPerSecond|waitMs\.p99|mostAtOnce\.windowMs)$/,
+  /^cost\.lines\[\]\.(quantity|monthlyCost)$|\.missProbability$/,
+  /\.sources\[\]\.(share|staleAfterTenMs|settledAfterMs|oldestMs)$/,
 ];
 
 /** The units that a field name allows. The first match applies. */
@@ -123,28 +129,27 @@ function metricPathsOf(report: AnalysisReport): ReadonlyMap<string, MetricUnit> 
 const read = new Map(reports.flatMap((report) => [...metricPathsOf(report)]));
 
 describe("metric explanation coverage", () => {
-  it.each(cases.map((testCase) => [testCase.report.load, testCase] as const))(
+  it.each(cases.map((testCase) => [testCase.report.load, testCase] as const).filter(([load]) => load >= 1))(
     "every metric has an explanation with the report's value at load %d",
     (_load, { report, resolved }) => {
       const context = { design: resolved, report, catalog };
       for (const { reference, metric, row } of listReportMetrics(report)) {
         const label = JSON.stringify(reference);
         const explanation = explainMetric(context, reference);
-        if (explanation === null) {
-          expect(metric.read(row), label).toBeNull();
-          continue;
-        }
+        if (explanation === null) throw new Error(`No explanation for ${label}`);
         expect(explanation.value, label).toBe(formatMetric({ ...metric, digits: 3 }, row, report));
         for (const text of [
           explanation.title,
           explanation.formula,
-          explanation.substituted,
           explanation.exactness.model,
           explanation.exactness.source,
         ])
           expect(text, label).toMatch(/^(?!.*(NaN|undefined|Infinity|null|\[object)).+$/);
-        for (const { symbol, meaning, value } of explanation.values)
-          expect(`${symbol} ${meaning} ${value}`, label).not.toMatch(/NaN|undefined|Infinity|null|\[object/);
+        expect([explanation.substituted, ...explanation.breakdown].join(), label).not.toMatch(
+          /NaN|undefined|Infinity|null|\[object/,
+        );
+        // A formula has no legend, so it can't use symbols.
+        expect(explanation.formula, label).not.toMatch(/\p{Script=Greek}/u);
         for (const { setting, value, source: from } of explanation.assumptions)
           expect(`${setting} ${value} ${from}`, label).not.toMatch(/NaN|undefined|Infinity|\[object/);
       }

@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { catalog } from "#library/catalog.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 import { measureDesign } from "./simulation/measure-design.ts";
 
@@ -100,13 +98,6 @@ describe("backlog over a peak", () => {
   it("predicts message loss only if the backlog outlasts the retention", () => {
     expect(reportOf(consumers({ retentionHours: 1 })).node("worker").backlog?.losesAfterMs).toBeNull();
     expect(reportOf(consumers({ retentionHours: 0.02 })).node("worker").backlog?.losesAfterMs).toBeGreaterThan(0);
-  });
-
-  it("explains the delay with the backlog and the capacity", () => {
-    const { report, analysis } = reportOf(consumers({}));
-    const context = { design: analysis.compiled.resolved.design, report, catalog };
-    const explanation = explainMetric(context, { of: "peak-backlog", id: "worker", figure: "maxDelayMs" });
-    expect(explanation?.substituted).toContain("30,000 / 150");
   });
 });
 

@@ -98,12 +98,12 @@ describe("rate limits", () => {
   it("explains a rate-limited component's metrics in terms of the limit", () => {
     const { report, analysis } = reportOf(gatewayDesign({ rateLimitPerSecond: 100, burst: 5 }, 90));
     const context = { design: analysis.compiled.resolved.design, catalog, report };
-    const explain = (metric: "capacityPerSecond" | "rejectedPerSecond" | "headroom") =>
+    const explain = (metric: "capacityPerSecond" | "rejectedPerSecond" | "utilization") =>
       explainMetric(context, { of: "node", id: "g", figure: metric });
-    expect(explain("capacityPerSecond")?.substituted).toContain("100\u00a0req/s");
+    expect(explain("capacityPerSecond")?.substituted).toContain("100/s, the rate limit");
     expect(explain("rejectedPerSecond")?.formula).toContain("token bucket");
     expect(explain("rejectedPerSecond")?.exactness.source).toContain("Berger");
-    expect(explain("headroom")?.substituted).toContain("90/s");
+    expect(explain("utilization")?.substituted).toContain("90/s / 100/s");
   });
 
   it("ignores limiter settings if no rate limit is set", () => {

@@ -6,7 +6,7 @@ import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { costsByElement } from "#src/core/metrics/cost-text.ts";
-import { explainElementCost } from "#src/core/metrics/definitions/cost-metrics.ts";
+import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { formatMoney } from "#src/core/util/format.ts";
@@ -255,9 +255,9 @@ it("includes a database's replicas in its cost and in the explanation", () => {
   const { id } = nodeOf("relational-database");
   const monthlyCost = 2 * present(named(report.nodes, id).monthlyCost);
   expect(costsByElement(design, report)).toMatchObject([{ id, monthlyCost }, { name: "API" }]);
-  expect(JSON.stringify(explainElementCost({ design, report, catalog }, "node", id, true))).toContain(
-    `${formatMoney(monthlyCost)} =`,
-  );
+  const explanation = explainMetric({ design, report, catalog }, { of: "component-cost", id, figure: "monthlyCost" });
+  expect(explanation?.value).toBe(formatMoney(monthlyCost));
+  expect(explanation?.breakdown.join()).toContain("replicas");
 });
 
 it.each([

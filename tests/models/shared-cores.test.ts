@@ -101,6 +101,6 @@ describe("components that share a machine's cores", () => {
     const { analysis, report } = reportOf(machine(4, 400));
     const context = { design: analysis.compiled.resolved.design, report, catalog };
     const explanation = explainMetric(context, { of: "node", id: "box", figure: "utilization" });
-    expect(explanation?.substituted).toMatch(/800\/s × 2\.5\sms \/ 4$/u);
+    expect(explanation?.substituted).toMatch(/800\/s \/ 1,600\/s.* 1 × 4 \/ 2\.5\sms$/u);
   });
 });

@@ -91,18 +91,6 @@ export function joinsPrevious(calls: readonly RouteCall[], index: number): boole
   return calls[index]?.parallel !== undefined && calls[index]?.parallel === calls[index - 1]?.parallel;
 }
 
-/** Returns the calls per request that routes list over a connection, by journey ID. Omits the journeys that list none. */
-export function listedCallCounts(
-  journeys: ReadonlyMap<string, HasRoute>,
-  { id, source }: { readonly id: string; readonly source: string },
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const [journeyId, journey] of journeys)
-    for (const { edge, calls = 1 } of listedCalls(journey, source) ?? [])
-      if (edge === id) counts.set(journeyId, (counts.get(journeyId) ?? 0) + calls);
-  return counts;
-}
-
 /** Replaces a caller's calls, without validation. Null removes the caller from the route. */
 export function withListedCalls<Item extends HasRoute>(
   journey: Item,

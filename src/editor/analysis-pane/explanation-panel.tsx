@@ -13,6 +13,7 @@ import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { LikelyExplanation } from "./assumptions/likely-explanation.tsx";
 import styles from "./explanation-panel.module.css";
+import { PaneDetails } from "./pane-text.tsx";
 
 /** Shows how a metric is computed, and updates as the load changes. Escape closes the panel. */
 export function ExplanationPanel() {
@@ -67,29 +68,42 @@ function OpenPanel({ metric, explanation, onClose }: OpenPanelProps) {
       <dl className={styles["formula"]}>
         <dt>Formula</dt>
         <dd>{explanation.formula}</dd>
-        <dt>With this design's values</dt>
-        <dd>{explanation.substituted}</dd>
+        {explanation.substituted === undefined ? null : (
+          <>
+            <dt>With this design's values</dt>
+            <dd>{explanation.substituted}</dd>
+          </>
+        )}
       </dl>
       <LikelyExplanation metric={metric} />
-      <Values values={explanation.values} />
-      <Assumptions assumptions={explanation.assumptions} />
+      <Breakdown breakdown={explanation.breakdown} />
       <ExactnessNote exactness={explanation.exactness} />
+      {explanation.assumptions.length === 0 ? null : (
+        <section className={styles["assumptions"]}>
+          <h4>Settings</h4>
+          <AssumptionList assumptions={explanation.assumptions} />
+        </section>
+      )}
+      {explanation.advancedDefaults.length === 0 ? null : (
+        <PaneDetails summary="Advanced defaults">
+          <AssumptionList assumptions={explanation.advancedDefaults} />
+        </PaneDetails>
+      )}
     </section>
   );
 }
 
-const maxValues = 50;
+const maxItems = 50;
 
-function Values({ values }: Pick<Explanation, "values">) {
-  if (values.length === 0) return null;
+function Breakdown({ breakdown }: Pick<Explanation, "breakdown">) {
+  if (breakdown.length === 0) return null;
   return (
     <table className={styles["table"]}>
-      <caption>{values.length > maxValues ? `Inputs (first ${maxValues} of ${values.length})` : "Inputs"}</caption>
+      <caption>Breakdown{breakdown.length > maxItems ? ` (first ${maxItems} of ${breakdown.length})` : ""}</caption>
       <tbody>
-        {values.slice(0, maxValues).map(({ symbol, meaning, value }) => (
-          <tr key={`${symbol} ${meaning}`}>
-            <th scope="row">{symbol}</th>
-            <td>{meaning}</td>
+        {breakdown.slice(0, maxItems).map(([label, value]) => (
+          <tr key={label}>
+            <th scope="row">{label}</th>
             <td className={styles["end"]}>{value}</td>
           </tr>
         ))}
@@ -98,26 +112,22 @@ function Values({ values }: Pick<Explanation, "values">) {
   );
 }
 
-function Assumptions({ assumptions }: Pick<Explanation, "assumptions">) {
-  if (assumptions.length === 0) return null;
+function AssumptionList({ assumptions }: Pick<Explanation, "assumptions">) {
   return (
-    <section className={styles["assumptions"]}>
-      <h4>Assumptions</h4>
-      <ul>
-        {assumptions.map(({ setting, value, source, isDefault }) => (
-          <li key={setting}>
-            <span className={styles["line"]}>
-              <span>{setting}</span>
-              <b>{value}</b>
-            </span>
-            <span className={styles["source"]}>
-              {isDefault ? <Badge>default</Badge> : null}
-              {isDefault ? source.replace(/^default(: |, )/, "") : source}
-            </span>
-          </li>
-        ))}
-      </ul>
-    </section>
+    <ul className={styles["assumptions"]}>
+      {assumptions.map(({ setting, value, source, isDefault }) => (
+        <li key={setting}>
+          <span className={styles["line"]}>
+            <span>{setting}</span>
+            <b>{value}</b>
+          </span>
+          <span className={styles["source"]}>
+            {isDefault ? <Badge>default</Badge> : null}
+            {isDefault ? source.replace(/^default(: |, )/, "") : source}
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }
 

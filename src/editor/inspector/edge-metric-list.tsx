@@ -76,9 +76,8 @@ function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetri
 }
 
 function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
-  const { id, circuitBreaker, callsPerSecond } = report;
+  const { id, circuitBreaker } = report;
   if (circuitBreaker === null) return null;
-  const row = { ...circuitBreaker, callsPerSecond, attempts: 1 };
   return (
     <MetricGroup title="Circuit breaker">
       {(["refusedShare", "rejectedPerSecond", "failureRatio", "meanClosedMs"] as const).map((metric) => (
@@ -86,7 +85,7 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
           key={metric}
           reference={{ of: "circuit-breaker", id, figure: metric }}
           definition={circuitBreakerMetrics[metric]}
-          row={row}
+          row={circuitBreaker}
           subject={edgeName}
           text={metric === "meanClosedMs" && circuitBreaker.refusedShare === 0 ? "always" : undefined}
         />

@@ -80,7 +80,7 @@ function renderOptionalMetrics(report: NodeReport, name: string): readonly React
         key="imbalance"
         reference={{ of: "imbalance", id, figure: "busiestOverMean" }}
         definition={imbalanceMetrics.busiestOverMean}
-        row={{ ...report, imbalance }}
+        row={imbalance}
         subject={name}
       />
     ),

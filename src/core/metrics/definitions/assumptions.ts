@@ -11,7 +11,7 @@ import type { SettingField, SettingSource } from "#src/core/design/setting-build
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatSetting } from "../text/format-setting.ts";
-import type { Explanation } from "./explanation.ts";
+import type { Assumption } from "./explanation.ts";
 
 export const setInDesign = "set in this design";
 
@@ -30,7 +30,7 @@ export function settingAssumptions(
   kind: ComponentKind,
   names: readonly string[],
   report?: Pick<AnalysisReport, "nodes">,
-): Explanation["assumptions"] {
+): readonly Assumption[] {
   const values = displayedSettings(kind, node.settings, itemById(report?.nodes ?? [], node.id)?.work);
   const preset = presetOf(node, kind);
   const product = kind.products.find(({ id }) => id === values["productId"]);

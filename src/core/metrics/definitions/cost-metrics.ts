@@ -14,41 +14,18 @@ import {
   formatMoney,
   formatNumber,
   formatPercent,
-  formatRate,
   inSentence,
 } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { changeDigits } from "#src/core/util/precision.ts";
-import { findReportedJourney, nodeAssumptions } from "./element-lookup.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
-import {
-  buildExplanation,
-  byDefinition,
-  type DisplayMetric,
-  exact,
-  type MetricDefinition,
-} from "./metric-definition.ts";
+import { setInDesign } from "./assumptions.ts";
+import type { Assumption, ExplanationContext } from "./explanation.ts";
+import { exact, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
 
 const quantityTimesPrice = exact(
   "Quantity × unit price",
   "On-demand prices for a 730-hour month, less any commitment discount, excluding free tiers, and taxes. Tiered prices are averaged over the design's total usage",
 );
-
-const sizeSettings = [
-  "billing",
-  "machine",
-  "instances",
-  "cpusPerInstance",
-  "cpuLimit",
-  "standbys",
-  "members",
-  "minInstances",
-  "maxInstances",
-  "memoryBytes",
-  "memoryBytesPerInstance",
-  "diskBytes",
-  "storedBytes",
-];
 
 export function costOwnerName(design: Design, { id, of }: Pick<CostLine, "id" | "of">): string {
   const edge = of === "node" ? undefined : design.edges.get(id);
@@ -61,23 +38,40 @@ type Costs = AnalysisReport["cost"];
 export const doubledCostDigits = ({ digits, monthlyTotal, doubledMonthlyTotal }: Costs): number =>
   Math.max(digits, changeDigits(formatMoney, monthlyTotal, doubledMonthlyTotal));
 
+/** Itemizes a cost with the arithmetic and unit price of each line. */
+function itemized<Row>(linesOf: (row: Row, report: AnalysisReport) => readonly CostLine[]) {
+  return {
+    breakdown: (row, { design, report }) =>
+      linesOf(row, report).map((line) => [
+        `${costOwnerName(design, line)}: ${inSentence(costLineTitle(line))}, ${formatCostProduct(line)}`,
+        formatMoney(line.monthlyCost),
+      ]),
+    assumptions: (row, context) => [
+      peakAssumption(context),
+      ...priceAssumptions(context.design, linesOf(row, context.report)),
+    ],
+    exactness: quantityTimesPrice,
+  } satisfies Partial<MetricDefinition<Row>>;
+}
+
 export const costMetrics = {
   monthlyTotal: {
     title: "monthly cost",
     unit: "money",
     read: ({ monthlyTotal }) => monthlyTotal,
     precision: ({ digits }) => digits,
-    formula: "Σ quantity × price, with capacity as provisioned and usage at the average rate",
+    formula: "The sum of quantity × price, with capacity as provisioned and usage at the average rate",
     substituted: ({ monthlyTotal, monthlyByUse, lines }) =>
       `${formatMoney(monthlyTotal)} = ${formatMoney((monthlyTotal ?? 0) - monthlyByUse)} for capacity + ${formatMoney(monthlyByUse)} for usage${formatMissingItems(lines)}`,
+    ...itemized(({ lines }: Costs) => mostExpensiveItems(lines)),
   },
   monthlyByUse: {
     title: "monthly usage cost",
     unit: "money",
     read: ({ monthlyByUse }) => monthlyByUse,
     precision: ({ digits }) => digits,
-    formula: "Σ quantity × price for items billed by request, byte, or run time",
-    substituted: ({ monthlyByUse, monthlyTotal }) => `${formatMoney(monthlyByUse)} of ${formatMoney(monthlyTotal)}`,
+    formula: "The sum of quantity × price for items billed by request, byte, or run time",
+    ...itemized(({ lines }: Costs) => mostExpensiveItems(lines.filter(({ paidFor }) => paidFor === "use"))),
   },
   doubledMonthlyTotal: {
     title: "monthly cost at twice the load",
@@ -88,99 +82,43 @@ export const costMetrics = {
       "2 × usage + capacity, with enough instances to keep every component at or below 70% utilization at twice the load",
     substituted: ({ doubledMonthlyTotal, monthlyTotal }) =>
       `${formatMoney(doubledMonthlyTotal)} instead of ${formatMoney(monthlyTotal)}. Components that can't scale out keep their size.`,
+    ...itemized(({ lines }: Costs) => mostExpensiveItems(lines)),
   },
-} as const satisfies Readonly<Record<string, MetricDefinition<Costs>>>;
+} satisfies MetricDefinitions<Costs>;
 
-export function explainCost(context: ExplanationContext, name: keyof typeof costMetrics): Explanation {
-  const { design, report } = context;
-  const { lines, peakFactor } = report.cost;
-  const topItems = mostExpensiveItems(
-    name === "monthlyByUse" ? lines.filter(({ paidFor }) => paidFor === "use") : lines,
-  );
-  return buildExplanation<Costs>(context, costMetrics[name], {
-    row: report.cost,
-    name: null,
-    values: topItems.map((line) => ({
-      symbol: "$",
-      meaning: `${costOwnerName(design, line)}: ${titleOf(line)}, ${formatCostProduct(line)}`,
-      value: formatMoney(line.monthlyCost),
-    })),
-    assume: () => [peakAssumption(design, peakFactor), ...priceAssumptions(design, topItems)],
-    exactness: quantityTimesPrice,
-  });
-}
-
-const titleOf = (line: CostLine): string => inSentence(costLineTitle(line));
 const unitOf = ({ resource, unit }: CostLine): string =>
   unit ?? (resource === null ? "month" : resources[resource].unit);
-
-const customCost = {
-  formula: "The cost set in the design, which overrides list prices",
-  substituted: ({ monthlyCost }: { readonly monthlyCost: number | null }) => `${formatMoney(monthlyCost)}/month`,
-  values: () => [],
-  exactness: byDefinition,
-};
-
-export const costLineMetrics = {
-  quantity: {
-    title: (line) => `${titleOf(line)}, quantity`,
-    unit: "number",
-    read: ({ quantity }) => quantity,
-    formula: (line) =>
-      line.paidFor === "use"
-        ? `rate at this load / peak factor × 2,628,000 s, in units of 1 ${unitOf(line)}`
-        : `provisioned capacity for a 730-hour month, in units of 1 ${unitOf(line)}`,
-    substituted: (line) =>
-      line.quantity === null
-        ? "The design doesn't set the quantity."
-        : `${formatNumber(line.quantity)} per month (unit: ${unitOf(line)})`,
-    values: () => [],
-  },
-  monthlyCost: {
-    title: titleOf,
-    unit: "money",
-    read: ({ monthlyCost }) => monthlyCost,
-    formula: "monthly quantity × unit price",
-    substituted: formatCostLine,
-  },
-} as const satisfies Readonly<Record<string, MetricDefinition<CostLine>>>;
-
-/** Explains one cost line item of a node or edge. Returns null if the item doesn't exist. */
-export function explainCostLine(
-  context: ExplanationContext,
-  { id, resource, label }: Pick<CostLine, "id" | "resource"> & { readonly label?: string | undefined },
-  name: keyof typeof costLineMetrics,
-): Explanation | null {
-  const { design, report } = context;
-  const line = report.cost.lines.find(
-    (entry) => entry.id === id && entry.resource === resource && (label ?? entry.label) === entry.label,
-  );
-  if (line === undefined) return null;
-  const metric: MetricDefinition<CostLine> = costLineMetrics[resource === null ? "monthlyCost" : name];
-  return buildExplanation(context, resource === null ? { ...metric, ...customCost } : metric, {
-    row: line,
-    name: costOwnerName(design, line),
-    values: [{ symbol: "p", meaning: `price per ${unitOf(line)}`, value: formatMoney(line.price) }],
-    assume: () => [
-      ...(line.paidFor === "use" ? [peakAssumption(design, report.cost.peakFactor)] : []),
-      ...priceAssumptions(design, [line]),
-      ...nodeAssumptions(context, id, sizeSettings),
-    ],
-    exactness: quantityTimesPrice,
-  });
-}
 
 interface BilledElement {
   readonly id: string;
   readonly monthlyCost: number | null;
 }
 
-export const elementCostMetric = {
-  title: "monthly cost",
-  shortTitle: "Monthly cost",
-  unit: "money",
-  read: ({ monthlyCost }) => monthlyCost,
-} as const satisfies DisplayMetric<BilledElement>;
+/** Defines the cost of a node or edge as the sum of the lines that it owns. */
+function elementCostMetric(owns: (line: CostLine, id: string) => boolean): MetricDefinition<BilledElement> {
+  const linesOf = ({ id }: BilledElement, { cost }: AnalysisReport) => cost.lines.filter((line) => owns(line, id));
+  return {
+    title: "monthly cost",
+    shortTitle: "Monthly cost",
+    unit: "money",
+    read: ({ monthlyCost }) => monthlyCost,
+    formula: (element, { design, report, catalog }) => {
+      const [line] = linesOf(element, report);
+      if (line?.resource === null) return "The cost set in the design, which overrides list prices";
+      const node = line?.of === "edge" ? undefined : design.nodes.get(element.id);
+      const billingNote =
+        (node && catalog.get(node.kind)?.cost(node.settings ?? {}, idleMonth).explanation) ??
+        "Outbound internet, cross-zone, and cross-region traffic is billed per GB. Inbound traffic is free.";
+      return `${billingNote} Each item costs monthly quantity × unit price.`;
+    },
+    ...itemized(linesOf),
+  };
+}
+
+export const nodeCostMetric = elementCostMetric((line, id) => line.of === "node" && line.id === id);
+export const edgeCostMetric = elementCostMetric((line, id) => line.of === "edge" && line.id === id);
+/** Unlike the cost of a node, this includes a database's replicas. */
+export const componentCostMetric = elementCostMetric((line, id) => line.of === "node" && isPartOf(line, id));
 
 /** Returns a component's cost, including the replicas that its settings add. Null if no cost is known. */
 export function componentCost({ nodes }: AnalysisReport, id: string): number | null {
@@ -190,53 +128,6 @@ export function componentCost({ nodes }: AnalysisReport, id: string): number | n
 
 const isPartOf = (item: BilledElement, id: string): boolean => item.id === id || item.id === replicaSetId(id);
 
-/** Explains the total cost of a node or edge. Returns null if it doesn't exist. */
-export function explainElementCost(
-  context: ExplanationContext,
-  of: CostLine["of"],
-  id: string,
-  includesReplicas = false,
-): Explanation | null {
-  const { design, report, catalog } = context;
-  const own = (of === "node" ? report.nodes : report.edges).find((entry) => entry.id === id);
-  if (own === undefined) return null;
-  const found = includesReplicas ? { id, monthlyCost: componentCost(report, id) } : own;
-  const lines = report.cost.lines.filter(
-    (line) => line.of === of && (includesReplicas ? isPartOf(line, id) : line.id === id),
-  );
-  const family = { row: found, name: costOwnerName(design, { id, of }), exactness: quantityTimesPrice };
-  if (lines[0]?.resource === null)
-    return buildExplanation<BilledElement>(context, { ...elementCostMetric, ...customCost }, family);
-  const node = of === "node" ? design.nodes.get(id) : undefined;
-  const billingNote =
-    catalog.get(node?.kind ?? "")?.cost(node?.settings ?? {}, idleMonth).explanation ??
-    "Outbound internet, cross-zone, and cross-region traffic is billed per GB. Inbound traffic is free.";
-  const formulaText = {
-    formula: `${billingNote} Each item costs monthly quantity × unit price.`,
-    substituted:
-      lines.length === 0
-        ? "No billable items."
-        : `${formatMoney(found.monthlyCost)} = ${lines.map(formatCostProduct).join(" + ")}`,
-  };
-  return buildExplanation<BilledElement>(
-    context,
-    { ...elementCostMetric, ...formulaText },
-    {
-      ...family,
-      values: lines.map((line) => ({
-        symbol: "$",
-        meaning: line.id === id ? titleOf(line) : `${titleOf(line)} for replicas`,
-        value: formatMoney(line.monthlyCost),
-      })),
-      assume: () => [
-        ...(lines.some(({ paidFor }) => paidFor === "use") ? [peakAssumption(design, report.cost.peakFactor)] : []),
-        ...priceAssumptions(design, lines),
-        ...nodeAssumptions(context, id, sizeSettings),
-      ],
-    },
-  );
-}
-
 export const journeyCostMetrics = {
   monthlyCost: {
     title: "monthly cost",
@@ -244,9 +135,8 @@ export const journeyCostMetrics = {
     unit: "money",
     read: ({ monthlyCost }) => monthlyCost,
     formula:
-      "Σ component cost × this journey's fraction of the component's traffic. Read charges go to reads, and write charges go to writes.",
-    substituted: ({ monthlyCost }, { report }) =>
-      `${formatMoney(monthlyCost)} of ${formatMoney(report.cost.monthlyTotal)}. Components that no journey reaches aren't allocated.`,
+      "The sum of component cost × this journey's fraction of the component's traffic. Read charges go to reads, and write charges go to writes. Components that no journey reaches aren't allocated.",
+    exactness: quantityTimesPrice,
   },
   costPerMillionRequests: {
     title: "cost per million requests",
@@ -254,31 +144,10 @@ export const journeyCostMetrics = {
     unit: "money",
     read: ({ costPerMillionRequests }) => costPerMillionRequests,
     formula: "monthly journey cost / monthly requests in millions",
-    substituted: ({ costPerMillionRequests, monthlyCost, offeredPerSecond }, { report }) =>
-      `${formatMoney(costPerMillionRequests)} = ${formatMoney(monthlyCost)} / (${formatRate(offeredPerSecond)} / ${formatNumber(report.cost.peakFactor)} × 2.628)`,
-  },
-} as const satisfies Readonly<Record<string, MetricDefinition<JourneyReport>>>;
-
-/** Explains the cost allocated to a journey. Returns null if the journey doesn't exist. */
-export function explainJourneyCost(
-  context: ExplanationContext,
-  id: string,
-  name: keyof typeof journeyCostMetrics,
-): Explanation | null {
-  const found = findReportedJourney(context, id);
-  if (found === null) return null;
-  const { peakFactor, monthlyTotal } = context.report.cost;
-  return buildExplanation<JourneyReport>(context, journeyCostMetrics[name], {
-    row: found.report,
-    name: found.name,
-    values: [
-      { symbol: "λ", meaning: "request rate at this load", value: formatRate(found.report.offeredPerSecond) },
-      { symbol: "T", meaning: "total monthly cost", value: formatMoney(monthlyTotal) },
-    ],
-    assume: () => [peakAssumption(context.design, peakFactor)],
+    assumptions: (_journey, context) => [peakAssumption(context)],
     exactness: quantityTimesPrice,
-  });
-}
+  },
+} satisfies MetricDefinitions<JourneyReport>;
 
 /** Returns a line's name: "Object storage", "Input tokens". */
 export function costLineTitle({ resource, label }: Pick<CostLine, "resource" | "label">): string {
@@ -340,7 +209,7 @@ function formatMissingItems(lines: readonly CostLine[]): string {
 }
 
 /** Returns each distinct unit price of the lines, before discounts and volume tiers, with its source. */
-export function priceAssumptions({ prices }: Design, lines: readonly CostLine[]): Explanation["assumptions"] {
+export function priceAssumptions({ prices }: Design, lines: readonly CostLine[]): readonly Assumption[] {
   const rows = lines.flatMap((line) => {
     const { resource, vendor, priceSource, price, factors, discount = 0 } = line;
     if (resource === null) return [];
@@ -350,20 +219,21 @@ export function priceAssumptions({ prices }: Design, lines: readonly CostLine[])
     return {
       setting: `${factors?.find(({ name }) => name !== undefined)?.name ?? costLineTitle(line)}, per ${unitOf(line).replace(/^h$/, "hour")}`,
       value: formatMoney(priceSource === undefined ? value : price && price / (1 - discount), precise),
-      source: !isDefault ? "set in this design" : priceSource === undefined ? listSource : `default: ${priceSource}`,
+      source: !isDefault ? setInDesign : priceSource === undefined ? listSource : `default: ${priceSource}`,
       isDefault,
     };
   });
   return [...new Map(rows.map((row) => [`${row.setting} ${row.value}`, row])).values()];
 }
 
-function peakAssumption(design: Design, peakFactor: number): Explanation["assumptions"][number] {
+function peakAssumption({ design, report }: ExplanationContext): Assumption {
+  const { peakFactor } = report.cost;
   const isSet = design.requirements.peakFactor !== undefined;
   return {
     setting: "Peak factor (peak / monthly average)",
     value: formatNumber(peakFactor),
     source: isSet
-      ? "set in this design"
+      ? setInDesign
       : peakFactor === 1
         ? "default: No peak factor is set, so this load applies to the whole month"
         : requiredRates(design.requirements) === null

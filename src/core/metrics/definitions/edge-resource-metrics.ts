@@ -1,16 +1,5 @@
 import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-report.ts";
-import {
-  formatCount,
-  formatDurationMs,
-  formatNumber,
-  formatPercent,
-  formatQueueDelay,
-  formatRate,
-} from "#src/core/util/format.ts";
-import { edgeAssumptions } from "./edge-assumptions.ts";
-import { findReportedEdge } from "./element-lookup.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, byDefinition, type MetricDefinition, utilizationLaw } from "./metric-definition.ts";
+import { byDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
 
 /** An edge's connection pool or network link, modeled as a resource that calls occupy. */
 interface ResourceUsage extends EdgeResourceReport {
@@ -19,35 +8,20 @@ interface ResourceUsage extends EdgeResourceReport {
   readonly size: number;
   /** The time that one call occupies the resource. Null if there are no calls. */
   readonly timeMs: number | null;
-  readonly arrivalsPerSecond: number;
 }
 
-export type EdgeResource = "connections" | "link";
+type EdgeResource = "connections" | "link";
 
 const resourceLabels = { connections: "connection pool", link: "link" } as const;
 
-const unlessSaturated =
-  (describe: (resource: ResourceUsage) => string): ((resource: ResourceUsage) => string) =>
-  (resource) =>
-    resource.saturated
-      ? "The call rate exceeds capacity, so the queueing delay grows without bound."
-      : describe(resource);
-const modelExactness = ({ exactness }: ResourceUsage) => exactness;
 /**
  * A call occupies a connection until the callee responds, so pool utilization is only as accurate as the callee's
  * model.
  */
 const utilizationExactness = ({ name, exactness }: ResourceUsage) => (name === "link" ? utilizationLaw : exactness);
 
-const queueDelayBase = {
-  unit: "queueDelay",
-  formula: ({ exactness }) => `Wq and its distribution from ${exactness.model}`,
-  substituted: unlessSaturated(
-    ({ exactness, utilization, timeMs, size }) =>
-      `${exactness.model} with ρ = ${formatPercent(utilization)}, S = ${formatDurationMs(timeMs)}, m = ${formatCount(size)}`,
-  ),
-  exactness: modelExactness,
-} as const satisfies Omit<MetricDefinition<ResourceUsage>, "title" | "read">;
+const queueDelayFormula =
+  "The time that a call waits for a free connection or link, given the utilization and the time that each call occupies it";
 
 export const edgeResourceMetrics = {
   /** Applies only to connection pools. */
@@ -56,8 +30,7 @@ export const edgeResourceMetrics = {
     shortTitle: "Total",
     unit: "count",
     read: ({ size }) => size,
-    formula: "m = pool size × active caller instances",
-    substituted: ({ size }) => `${formatCount(size)} total`,
+    formula: "pool size × active caller instances",
     exactness: byDefinition,
   },
   /** Applies only to links. */
@@ -66,8 +39,7 @@ export const edgeResourceMetrics = {
     shortTitle: "Per call",
     unit: "time",
     read: ({ timeMs }) => timeMs,
-    formula: "S = payload size / bandwidth, for both directions combined",
-    substituted: ({ timeMs }) => `${formatDurationMs(timeMs)} per call`,
+    formula: "payload size / bandwidth, for both directions combined",
     exactness: byDefinition,
   },
   utilization: {
@@ -75,11 +47,7 @@ export const edgeResourceMetrics = {
     shortTitle: "Utilization",
     unit: "share",
     read: ({ utilization }) => utilization,
-    formula: "ρ = λ · S / m, capped at 1",
-    substituted: unlessSaturated(
-      ({ utilization, arrivalsPerSecond, timeMs, size }) =>
-        `${formatPercent(utilization)} = ${formatRate(arrivalsPerSecond)} × ${formatDurationMs(timeMs)} / ${formatCount(size)}`,
-    ),
+    formula: "call rate / capacity, capped at 100%",
     exactness: utilizationExactness,
   },
   capacityPerSecond: {
@@ -87,21 +55,22 @@ export const edgeResourceMetrics = {
     shortTitle: "Capacity",
     unit: "rate",
     read: ({ capacityPerSecond }) => capacityPerSecond,
-    formula: "capacity = m / S, at the current time per call",
-    substituted: ({ capacityPerSecond, size, timeMs }) =>
-      capacityPerSecond === null
-        ? "There are no calls, or the time per call is unbounded."
-        : `${formatRate(capacityPerSecond)} = ${formatCount(size)} / ${formatDurationMs(timeMs)}`,
+    formula: ({ name }) =>
+      name === "link"
+        ? "1 / transmission time per call"
+        : "connections / the time that a call occupies one: network time + transmission time + callee latency",
     exactness: utilizationExactness,
   },
   "waitMs.mean": {
-    ...queueDelayBase,
+    unit: "queueDelay",
+    formula: queueDelayFormula,
     title: ({ name }) => `mean ${resourceLabels[name]} queueing delay`,
     shortTitle: "Queueing (mean)",
     read: ({ waitMs }) => waitMs.mean,
   },
   "waitMs.p99": {
-    ...queueDelayBase,
+    unit: "queueDelay",
+    formula: queueDelayFormula,
     title: ({ name }) => `p99 ${resourceLabels[name]} queueing delay`,
     shortTitle: "Queueing (p99)",
     read: ({ waitMs }) => waitMs.p99,
@@ -111,76 +80,22 @@ export const edgeResourceMetrics = {
     shortTitle: "Queue length",
     unit: "number",
     read: ({ queueLength }) => queueLength,
-    formula: "Lq = λ · Wq (Little's law)",
-    substituted: unlessSaturated(
-      ({ queueLength, arrivalsPerSecond, waitMs }) =>
-        `${formatNumber(queueLength)} = ${formatRate(arrivalsPerSecond)} × ${formatQueueDelay(waitMs.mean)}`,
-    ),
-    exactness: modelExactness,
+    formula: "call rate × mean queueing delay (Little's law)",
   },
   backlogGrowthPerSecond: {
     title: ({ name }) => `${resourceLabels[name]} backlog growth`,
     shortTitle: "Backlog growth",
     unit: "rate",
     read: ({ backlogGrowthPerSecond }) => backlogGrowthPerSecond,
-    formula: "growth = λ − m / S, or 0 below capacity",
-    substituted: ({ backlogGrowthPerSecond, arrivalsPerSecond, capacityPerSecond }) =>
-      `${formatRate(backlogGrowthPerSecond)} (arrivals: ${formatRate(arrivalsPerSecond)}, capacity: ${formatRate(capacityPerSecond)})`,
+    formula: "call rate − capacity, or 0 below capacity",
+    exactness: utilizationLaw,
   },
-} as const satisfies Readonly<Record<string, MetricDefinition<ResourceUsage>>>;
+} satisfies MetricDefinitions<ResourceUsage>;
 
-export function edgeResourceUsage(
-  { connections, link, callsPerSecond }: EdgeReport,
-  name: EdgeResource,
-): ResourceUsage | null {
-  if (name === "link")
-    return link === null
-      ? null
-      : { ...link, name, size: 1, timeMs: link.transmissionMs, arrivalsPerSecond: callsPerSecond };
+export function edgeResourceUsage({ connections, link }: EdgeReport, name: EdgeResource): ResourceUsage | null {
+  if (name === "link") return link === null ? null : { ...link, name, size: 1, timeMs: link.transmissionMs };
   if (connections === null) return null;
   const { size, capacityPerSecond } = connections;
   const timeMs = capacityPerSecond === null ? null : (size * 1000) / capacityPerSecond;
-  return { ...connections, name, timeMs, arrivalsPerSecond: callsPerSecond };
-}
-
-/** Explains a metric of an edge's connection pool or link. Returns null if the edge doesn't have one. */
-export function explainEdgeResource(
-  context: ExplanationContext,
-  id: string,
-  resource: EdgeResource,
-  name: keyof typeof edgeResourceMetrics,
-): Explanation | null {
-  const connection = findReportedEdge(context, id);
-  const row = connection === null ? null : edgeResourceUsage(connection.report, resource);
-  if (connection === null || row === null || name === (resource === "link" ? "size" : "transmissionMs")) return null;
-  const isLink = resource === "link";
-  const metric: MetricDefinition<ResourceUsage> = edgeResourceMetrics[name];
-  return buildExplanation(context, metric, {
-    row,
-    name: connection.name,
-    values: [
-      { symbol: "λ", meaning: "call rate", value: formatRate(row.arrivalsPerSecond) },
-      {
-        symbol: "S",
-        meaning: isLink
-          ? "transmission time per call"
-          : "time that a call occupies a connection: network, transmission, and callee latency",
-        value: formatDurationMs(row.timeMs),
-      },
-      {
-        symbol: "m",
-        meaning: isLink ? "links" : "connections across all caller instances",
-        value: formatCount(row.size),
-      },
-      { symbol: "ρ", meaning: "utilization", value: formatPercent(row.utilization) },
-    ],
-    assume: () =>
-      edgeAssumptions(
-        connection.edge,
-        isLink
-          ? ["payloadBytes", "requestBytes", "responseBytes", "bandwidthBytesPerSecond", "calls", "retries"]
-          : ["connectionPool", "pendingLimit", "networkMs", "timeoutMs", "calls", "retries"],
-      ),
-    exactness: utilizationLaw,
-  });
+  return { ...connections, name, timeMs };
 }

@@ -1,196 +1,271 @@
 import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
-import type { Priority } from "#src/core/design/document.ts";
-import type { PricedResource } from "#src/core/design/prices.ts";
+import type { Design, Priority } from "#src/core/design/document.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport } from "#src/core/results/data-store-report.ts";
-import { type autoscalingMetrics, explainAutoscaling } from "./autoscaling-metrics.ts";
-import { type backlogMetrics, explainBacklog } from "./backlog-metrics.ts";
-import { type CacheMetricName, explainCache } from "./cache-metrics.ts";
-import { type circuitBreakerMetrics, explainCircuitBreaker } from "./circuit-breaker-metrics.ts";
-import { type closedJourneyMetrics, explainClosedJourney } from "./closed-journey-metrics.ts";
-import {
-  type costLineMetrics,
-  type costMetrics,
-  explainCost,
-  explainCostLine,
-  explainElementCost,
-  explainJourneyCost,
-  type journeyCostMetrics,
-} from "./cost-metrics.ts";
-import { type dataStoreMetrics, explainDataStore } from "./data-store-metrics.ts";
-import { type designMetrics, explainDesign, explainSaturationLoad } from "./design-metrics.ts";
-import { type edgeMetrics, explainEdge } from "./edge-metrics.ts";
-import { type edgeResourceMetrics, explainEdgeResource } from "./edge-resource-metrics.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
+import { limitsOf } from "../headline-metrics.ts";
+import { autoscalingMetrics } from "./autoscaling-metrics.ts";
+import { backlogMetrics } from "./backlog-metrics.ts";
+import { cacheMetrics } from "./cache-metrics.ts";
+import { circuitBreakerMetrics } from "./circuit-breaker-metrics.ts";
+import { closedJourneyMetrics } from "./closed-journey-metrics.ts";
+import { componentCost, componentCostMetric, costMetrics, edgeCostMetric, journeyCostMetrics } from "./cost-metrics.ts";
+import { dataStoreMetrics } from "./data-store-metrics.ts";
+import { designMetrics, saturationLoadMetric } from "./design-metrics.ts";
+import { edgeMetrics } from "./edge-metrics.ts";
+import { edgeResourceMetrics, edgeResourceUsage } from "./edge-resource-metrics.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
+import { growthLimitMetrics, growthMetrics, volumeMetrics } from "./growth-metrics.ts";
+import { imbalanceMetrics } from "./imbalance-metrics.ts";
+import { importanceMetrics, improvementMetrics } from "./importance-metrics.ts";
+import { journeyMetrics } from "./journey-metrics.ts";
 import {
-  explainGrowth,
-  explainGrowthLimit,
-  explainVolume,
-  type growthLimitMetrics,
-  type growthMetrics,
-  type volumeMetrics,
-} from "./growth-metrics.ts";
-import { explainImbalance, type imbalanceMetrics } from "./imbalance-metrics.ts";
+  byDefinition,
+  type DynamicText,
+  defaultDigits,
+  formatMetric,
+  type MetricDefinition,
+  type MetricDefinitions,
+  metricTitle,
+} from "./metric-definition.ts";
 import {
-  explainImportance,
-  explainImprovement,
-  type importanceMetrics,
-  type improvementMetrics,
-} from "./importance-metrics.ts";
-import { explainJourney, type journeyMetrics } from "./journey-metrics.ts";
-import { explainNode, explainWorkload, type nodeMetrics, type workloadMetrics } from "./node-metrics.ts";
-import { type cutSetMetrics, explainCutSet, explainOutages, type outageMetrics } from "./outage-metrics.ts";
-import { explainHop, explainLatencyTarget, explainPath, type hopMetrics, type pathMetrics } from "./path-metrics.ts";
-import { explainPeakBacklog, type peakBacklogMetrics } from "./peak-backlog-metrics.ts";
-import {
-  explainPriority,
-  explainQuota,
-  type priorityMetrics,
-  type quotaMetrics,
-} from "./priority-and-quota-metrics.ts";
-import { explainRateLimit, type rateLimitMetrics } from "./rate-limit-metrics.ts";
-import { explainReadSource, type readSourceMetrics } from "./read-source-metrics.ts";
-import { explainRecovery, type recoveryMetrics } from "./recovery-metrics.ts";
-import { explainQuorum, explainReplication, explainStaleRead, type replicaMetrics } from "./replication-metrics.ts";
-import { explainRetries, type retryMetrics } from "./retry-metrics.ts";
-import { explainShard, type ShardMetric } from "./shard-metrics.ts";
-import { explainSharding, type shardingMetrics } from "./sharding-metrics.ts";
+  type ById,
+  bottleneckSubject,
+  edgeSubject,
+  journeySubject,
+  nodeSubject,
+  type Subject,
+} from "./metric-subjects.ts";
+import { nodeMetrics, workloadMetrics } from "./node-metrics.ts";
+import { cutSetMetrics, designOutageMetrics, outageMetrics } from "./outage-metrics.ts";
+import { hopMetrics, latencyTargetMetric, pathMetrics } from "./path-metrics.ts";
+import { peakBacklogMetrics } from "./peak-backlog-metrics.ts";
+import { priorityMetrics, quotaMetrics } from "./priority-and-quota-metrics.ts";
+import { rateLimitMetrics } from "./rate-limit-metrics.ts";
+import { readSourceMetrics } from "./read-source-metrics.ts";
+import { recoveryMetrics } from "./recovery-metrics.ts";
+import { replicaMetrics, staleReadMetric } from "./replication-metrics.ts";
+import { retryMetrics } from "./retry-metrics.ts";
+import { shardMetrics } from "./shard-metrics.ts";
+import { shardingMetrics } from "./sharding-metrics.ts";
 
-interface WithId {
-  readonly id: string;
+/** Metrics that read the same row of a report. `Key` identifies the row. */
+interface Family<Row, Key, Name extends string> {
+  readonly metrics: MetricDefinitions<Row, Name> | ((key: Key) => MetricDefinitions<Row, Name>);
+  readonly subjectOf: (context: ExplanationContext, key: Key) => Subject | null;
+  readonly findRow: (report: AnalysisReport, key: Key) => Row | null | undefined;
+  /** Tells apart the rows of one subject, such as "high priority". */
+  readonly rowName: ((design: Design, key: Key, row: Row) => string) | undefined;
 }
-interface WithOptionalId {
-  /** Null for a design-wide metric. */
+
+function family<Row, Key, Name extends string>(
+  metrics: Family<Row, Key, Name>["metrics"],
+  subjectOf: Family<Row, Key, Name>["subjectOf"],
+  findRow: Family<NoInfer<Row>, Key, Name>["findRow"],
+  rowName?: Family<Row, Key, Name>["rowName"],
+): Family<Row, Key, Name> {
+  return { metrics, subjectOf, findRow, rowName };
+}
+
+interface ByOptionalId {
+  /** Null for the whole design. */
   readonly id: string | null;
 }
 
-/** For each group of metrics, the fields that identify one: its name and the element that it describes. */
-interface MetricFamilies {
-  readonly design: { readonly figure: keyof typeof designMetrics | "breaksFirst" };
-  readonly "breaking-load": WithId & { readonly figure: "load" };
-  readonly retries: WithOptionalId & { readonly figure: keyof typeof retryMetrics };
-  readonly node: WithId & { readonly figure: keyof typeof nodeMetrics };
-  readonly work: WithId & { readonly figure: keyof typeof workloadMetrics };
-  readonly imbalance: WithId & { readonly figure: keyof typeof imbalanceMetrics };
-  readonly "rate-limit": WithId & { readonly figure: keyof typeof rateLimitMetrics };
-  readonly priority: WithId & { readonly priority: Priority; readonly figure: keyof typeof priorityMetrics };
-  readonly quota: WithId & { readonly journey: string; readonly figure: keyof typeof quotaMetrics };
-  readonly path: { readonly journey: string; readonly path: number; readonly figure: keyof typeof pathMetrics };
-  readonly hop: { readonly journey: string; readonly node: string; readonly figure: keyof typeof hopMetrics };
-  readonly journey: WithId & { readonly figure: keyof typeof journeyMetrics };
-  readonly outages: WithOptionalId & { readonly figure: keyof typeof outageMetrics | "requestAvailability" };
-  readonly "cut-set": WithOptionalId & { readonly cutSet: number; readonly figure: keyof typeof cutSetMetrics };
-  readonly importance: WithId & { readonly figure: keyof typeof importanceMetrics };
-  readonly improvement: WithId & { readonly figure: keyof typeof improvementMetrics };
-  readonly cost: { readonly figure: keyof typeof costMetrics };
-  /** `resource` is null for a custom cost. */
-  readonly "cost-line": WithId & {
-    /** Selects among lines with the same resource. */
-    readonly label?: string | undefined;
-    readonly resource: PricedResource | null;
-    readonly figure: keyof typeof costLineMetrics;
-  };
-  readonly "journey-cost": WithId & { readonly figure: keyof typeof journeyCostMetrics };
-  /** Unlike the cost of a node, this includes a database's replicas. */
-  readonly "component-cost": WithId & { readonly figure: "monthlyCost" };
-  readonly "edge-cost": WithId & { readonly figure: "monthlyCost" };
-  readonly closed: WithId & { readonly figure: keyof typeof closedJourneyMetrics };
-  readonly target: WithId & { readonly target: number; readonly figure: "actualMs" };
-  /** `id` is the replication edge. */
-  readonly copy: WithId & { readonly figure: keyof typeof replicaMetrics };
+const wholeDesign = (): Subject => ({});
+const nodeOrDesign = (context: ExplanationContext, { id }: ByOptionalId) =>
+  id === null ? {} : nodeSubject(context, { id });
+const journeyOrAll = ({ design }: ExplanationContext, { id }: ByOptionalId): Subject => ({
+  name: id === null ? "All journeys" : journeyName(design, id),
+});
+
+const findNode = ({ nodes }: AnalysisReport, { id }: ById) => itemById(nodes, id);
+const findEdge = ({ edges }: AnalysisReport, { id }: ById) => itemById(edges, id);
+const findJourney = ({ journeys }: AnalysisReport, { id }: ById) => itemById(journeys, id);
+const findOutages = ({ outages, journeys }: AnalysisReport, { id }: ByOptionalId) =>
+  id === null ? outages : itemById(journeys, id);
+const byNode = <Row extends { readonly node: string }>(rows: readonly Row[] | undefined, id: string) =>
+  rows?.find(({ node }) => node === id);
+
+/** Adds the accuracy of the model that computed a row, if the row has none of its own. */
+const withExactness = <Row>(row: Row | undefined, owner?: { readonly exactness: Accuracy }) =>
+  row && { ...row, exactness: owner?.exactness };
+
+const edgeResource = (name: "connections" | "link") =>
+  family(edgeResourceMetrics, edgeSubject, (report, key) => {
+    const edge = findEdge(report, key);
+    return edge && edgeResourceUsage(edge, name);
+  });
+
+const families = {
+  design: family(designMetrics, bottleneckSubject, (report) => report),
+  cost: family(costMetrics, wholeDesign, ({ cost }) => cost),
+  volume: family(volumeMetrics, wholeDesign, ({ data }) => data.volume),
+  retries: family(retryMetrics, nodeOrDesign, (report, { id }) => (id === null ? report : itemById(report.nodes, id))),
+  recovery: family(recoveryMetrics, nodeOrDesign, ({ data }, { id }) =>
+    data.recovery.find(({ region }) => region === id),
+  ),
+  outages: family(
+    ({ id }: ByOptionalId): MetricDefinitions<AnalysisReport["outages"], keyof typeof designOutageMetrics> =>
+      id === null ? designOutageMetrics : { ...designOutageMetrics, ...outageMetrics },
+    journeyOrAll,
+    (report, key) => {
+      const outages = findOutages(report, key);
+      return outages && { ...report.outages, ...outages };
+    },
+  ),
+  "cut-set": family(
+    cutSetMetrics,
+    journeyOrAll,
+    (report, key: ByOptionalId & { cutSet: number }) => findOutages(report, key)?.cutSets[key.cutSet],
+    (design, _key, { nodes }) => `${nodeNames(design, nodes).join(" and ")} down`,
+  ),
+
+  node: family(nodeMetrics, nodeSubject, findNode),
+  work: family(workloadMetrics, nodeSubject, findNode),
+  "component-cost": family({ monthlyCost: componentCostMetric }, nodeSubject, (report, { id }) => ({
+    id,
+    monthlyCost: componentCost(report, id),
+  })),
+  "breaking-load": family({ load: saturationLoadMetric }, nodeSubject, (report, { id }) =>
+    byNode([...limitsOf(report).breakingLoads, ...report.breakingLoads], id),
+  ),
+  imbalance: family(imbalanceMetrics, nodeSubject, (report, key) => findNode(report, key)?.imbalance),
+  "rate-limit": family(rateLimitMetrics, nodeSubject, (report, key) => findNode(report, key)?.rateLimit),
+  importance: family(importanceMetrics, nodeSubject, (report, key) => findNode(report, key)?.importance),
+  backlog: family(backlogMetrics, nodeSubject, (report, key) => findNode(report, key)?.backlog),
+  "peak-backlog": family(peakBacklogMetrics, nodeSubject, (report, key) => findNode(report, key)?.peakBacklog),
+  cache: family(cacheMetrics, nodeSubject, (report, key) => findNode(report, key)?.cache),
+  improvement: family(improvementMetrics, nodeSubject, ({ outages }, { id }) => byNode(outages.improvements, id)),
+  autoscaling: family(autoscalingMetrics, nodeSubject, ({ data }, { id }) => byNode(data.autoscaling, id)),
+  store: family(dataStoreMetrics, nodeSubject, ({ data }, { id }) => byNode(data.stores, id)),
+  sharding: family(shardingMetrics, nodeSubject, ({ data }, { id }) => byNode(data.sharding, id)),
+  growth: family(growthMetrics, nodeSubject, ({ data }, { id }) => byNode(data.growth.stores, id)),
+  limit: family(growthLimitMetrics, nodeSubject, ({ data }, key: ById & Pick<GrowthLimitReport, "resource">) =>
+    data.growth.limits.find(({ node, resource }) => node === key.id && resource === key.resource),
+  ),
+  shard: family(shardMetrics, nodeSubject, ({ data }, key: ById & { index: number }) =>
+    data.sharding.flatMap(({ perShard }) => perShard).find(({ node, index }) => node === key.id && index === key.index),
+  ),
+  priority: family(
+    priorityMetrics,
+    nodeSubject,
+    (report, key: ById & { priority: Priority }) => {
+      const node = findNode(report, key);
+      return withExactness(
+        node?.priorities?.find(({ priority }) => priority === key.priority),
+        node,
+      );
+    },
+    (_design, { priority }) => `${priority} priority`,
+  ),
+  quota: family(
+    quotaMetrics,
+    nodeSubject,
+    (report, key: ById & { journey: string }) =>
+      findNode(report, key)?.quotas?.find(({ journey }) => journey === key.journey),
+    (design, { journey }) => journeyName(design, journey),
+  ),
+
+  journey: family(journeyMetrics, journeySubject, findJourney),
+  "journey-cost": family(journeyCostMetrics, journeySubject, findJourney),
+  closed: family(closedJourneyMetrics, journeySubject, (report, key) => findJourney(report, key)?.closed),
+  target: family({ actualMs: latencyTargetMetric }, journeySubject, (report, key: ById & { target: number }) => {
+    const journey = findJourney(report, key);
+    return withExactness(journey?.targets[key.target], journey);
+  }),
+  path: family(
+    pathMetrics,
+    (context, key: { journey: string; path: number }) => journeySubject(context, { id: key.journey }),
+    ({ journeys }, key) => {
+      const journey = itemById(journeys, key.journey);
+      return withExactness(journey?.paths[key.path], journey);
+    },
+    (_design, { path }) => `path ${path + 1}`,
+  ),
+  hop: family(
+    hopMetrics,
+    (context, key: { journey: string; node: string }) => nodeSubject(context, { id: key.node }),
+    ({ journeys }, { journey, node }) => byNode(itemById(journeys, journey)?.breakdown, node),
+    (design, { journey }) => journeyName(design, journey),
+  ),
+  /** `id` is the journey that reads from `node`. */
+  "read-source": family(
+    readSourceMetrics,
+    (context, key: ById & { node: string }) => nodeSubject(context, { id: key.node }),
+    ({ data }, { id, node }) => byNode(itemById(data.journeys, id)?.sources, node),
+    (design, { id }) => journeyName(design, id),
+  ),
+
+  edge: family(edgeMetrics, edgeSubject, findEdge),
+  "edge-cost": family({ monthlyCost: edgeCostMetric }, edgeSubject, findEdge),
+  connections: edgeResource("connections"),
+  link: edgeResource("link"),
+  "circuit-breaker": family(circuitBreakerMetrics, edgeSubject, (report, key) => findEdge(report, key)?.circuitBreaker),
+  /** `id` is a replication edge. */
+  copy: family(replicaMetrics, edgeSubject, ({ data }, { id }) => data.replicas.find(({ edge }) => edge === id)),
   /** `id` is a replication edge or a node that uses quorums. */
-  readonly "stale-read": WithId & { readonly figure: "probability"; readonly afterMs: number };
-  readonly quorum: WithId & { readonly figure: "missProbability" };
-  /** `id` is the journey, and `node` is the node that it reads from. */
-  readonly "read-source": WithId & { readonly node: string; readonly figure: keyof typeof readSourceMetrics };
-  /** `id` is the consumer node. */
-  readonly backlog: WithId & { readonly figure: keyof typeof backlogMetrics };
-  readonly "peak-backlog": WithId & { readonly figure: keyof typeof peakBacklogMetrics };
-  readonly autoscaling: WithId & { readonly figure: keyof typeof autoscalingMetrics };
-  readonly cache: WithId & { readonly figure: CacheMetricName };
-  readonly store: WithId & { readonly figure: keyof typeof dataStoreMetrics };
-  readonly shard: WithId & { readonly index: number; readonly figure: ShardMetric };
-  readonly sharding: WithId & { readonly figure: keyof typeof shardingMetrics };
-  readonly recovery: WithOptionalId & { readonly figure: keyof typeof recoveryMetrics };
-  readonly growth: WithId & { readonly figure: keyof typeof growthMetrics };
-  readonly limit: WithId & {
-    readonly resource: GrowthLimitReport["resource"];
-    readonly figure: keyof typeof growthLimitMetrics;
-  };
-  readonly volume: { readonly figure: keyof typeof volumeMetrics };
-  readonly edge: WithId & { readonly figure: keyof typeof edgeMetrics };
-  readonly connections: WithId & { readonly figure: keyof typeof edgeResourceMetrics };
-  readonly link: WithId & { readonly figure: keyof typeof edgeResourceMetrics };
-  readonly "circuit-breaker": WithId & { readonly figure: keyof typeof circuitBreakerMetrics };
-}
-
-export type MetricReference = {
-  readonly [Family in keyof MetricFamilies]: { readonly of: Family } & MetricFamilies[Family];
-}[keyof MetricFamilies];
-
-export type MetricNameOf<Family extends MetricReference["of"]> = Extract<
-  MetricReference,
-  { readonly of: Family }
->["figure"];
-
-const explainers: {
-  readonly [Family in keyof MetricFamilies]: (
-    context: ExplanationContext,
-    reference: MetricFamilies[Family],
-  ) => Explanation | null;
-} = {
-  design: (context, { figure: metric }) => explainDesign(context, metric),
-  "breaking-load": (context, { id }) => explainSaturationLoad(context, id),
-  retries: (context, { id, figure: metric }) => explainRetries(context, id, metric),
-  node: (context, { id, figure: metric }) =>
-    metric === "monthlyCost" ? explainElementCost(context, "node", id) : explainNode(context, id, metric),
-  work: (context, { id, figure: metric }) => explainWorkload(context, id, metric),
-  imbalance: (context, { id, figure: metric }) => explainImbalance(context, id, metric),
-  "rate-limit": (context, { id, figure: metric }) => explainRateLimit(context, id, metric),
-  priority: (context, { id, priority, figure: metric }) => explainPriority(context, id, priority, metric),
-  quota: (context, { id, journey, figure: metric }) => explainQuota(context, id, journey, metric),
-  path: (context, { journey, path, figure: metric }) => explainPath(context, journey, path, metric),
-  hop: (context, { journey, node, figure: metric }) => explainHop(context, journey, node, metric),
-  journey: (context, { id, figure: metric }) => explainJourney(context, id, metric),
-  outages: (context, { id, figure: metric }) => explainOutages(context, id, metric),
-  "cut-set": (context, { id, cutSet, figure: metric }) => explainCutSet(context, id, cutSet, metric),
-  importance: (context, { id, figure: metric }) => explainImportance(context, id, metric),
-  improvement: (context, { id, figure: metric }) => explainImprovement(context, id, metric),
-  cost: (context, { figure: metric }) => explainCost(context, metric),
-  "cost-line": (context, line) => explainCostLine(context, line, line.figure),
-  "journey-cost": (context, { id, figure: metric }) => explainJourneyCost(context, id, metric),
-  "component-cost": (context, { id }) => explainElementCost(context, "node", id, true),
-  "edge-cost": (context, { id }) => explainElementCost(context, "edge", id),
-  closed: (context, { id, figure: metric }) => explainClosedJourney(context, id, metric),
-  target: (context, { id, target }) => explainLatencyTarget(context, id, target),
-  copy: (context, { id, figure: metric }) => explainReplication(context, id, metric),
-  "stale-read": (context, { id, afterMs }) => explainStaleRead(context, id, afterMs),
-  quorum: (context, { id }) => explainQuorum(context, id),
-  "read-source": (context, { id, node, figure: metric }) => explainReadSource(context, id, node, metric),
-  backlog: (context, { id, figure: metric }) => explainBacklog(context, id, metric),
-  "peak-backlog": (context, { id, figure: metric }) => explainPeakBacklog(context, id, metric),
-  autoscaling: (context, { id, figure: metric }) => explainAutoscaling(context, id, metric),
-  cache: (context, { id, figure: metric }) => explainCache(context, id, metric),
-  store: (context, { id, figure: metric }) => explainDataStore(context, id, metric),
-  shard: (context, { id, index, figure: metric }) => explainShard(context, id, index, metric),
-  sharding: (context, { id, figure: metric }) => explainSharding(context, id, metric),
-  recovery: (context, { id, figure: metric }) => explainRecovery(context, id, metric),
-  growth: (context, { id, figure: metric }) => explainGrowth(context, id, metric),
-  limit: (context, { id, resource, figure: metric }) => explainGrowthLimit(context, id, resource, metric),
-  volume: (context, { figure: metric }) => explainVolume(context, metric),
-  edge: (context, { id, figure: metric }) => explainEdge(context, id, metric),
-  connections: (context, { id, figure: metric }) => explainEdgeResource(context, id, "connections", metric),
-  link: (context, { id, figure: metric }) => explainEdgeResource(context, id, "link", metric),
-  "circuit-breaker": (context, { id, figure: metric }) => explainCircuitBreaker(context, id, metric),
+  "stale-read": family(
+    ({ afterMs }: ById & { afterMs: number }) => ({ probability: staleReadMetric(afterMs) }),
+    (context, key) => edgeSubject(context, key) ?? nodeSubject(context, key),
+    ({ data }, { id }) => data.replicas.find(({ edge }) => edge === id) ?? byNode(data.quorums, id),
+  ),
 };
 
-/** Explains how a metric was computed. Returns null if its component or journey no longer exists. */
-export function explainMetric(context: ExplanationContext, reference: MetricReference): Explanation | null {
-  // The cast is safe because each explainer receives only references to its own group of metrics.
-  const explain = explainers[reference.of] as (
-    context: ExplanationContext,
-    reference: MetricReference,
-  ) => Explanation | null;
-  const sized = withGuessedMachines(sizedFor(context.design, context.report.sizingLoad ?? 1), context.catalog);
-  return explain(sized.nodes === context.design.nodes ? context : { ...context, design: sized }, reference);
+type Families = typeof families;
+
+/** Identifies one number of a report: its family, its row, and its definition's name. */
+export type MetricReference = {
+  readonly [Of in keyof Families]: Families[Of] extends Family<infer _Row, infer Key, infer Name>
+    ? Readonly<{ of: Of; figure: Name } & Key>
+    : never;
+}[keyof Families];
+
+export type MetricNameOf<Of extends keyof Families> = Extract<MetricReference, { readonly of: Of }>["figure"];
+
+type AnyRow = { readonly exactness?: Accuracy };
+
+// The cast is safe because a family receives only its own references and rows.
+const familyOf = ({ of }: MetricReference) => families[of] as unknown as Family<AnyRow, MetricReference, string>;
+
+export function definitionOf(reference: MetricReference): MetricDefinition<AnyRow> {
+  const { metrics } = familyOf(reference);
+  return required(
+    (typeof metrics === "function" ? metrics(reference) : metrics)[reference.figure],
+    "metric definition",
+  );
+}
+
+/** Explains how a metric was computed. Returns null if the design or the report no longer has it. */
+export function explainMetric(
+  { design: stored, report, catalog }: ExplanationContext,
+  reference: MetricReference,
+): Explanation | null {
+  const design = withGuessedMachines(sizedFor(stored, report.sizingLoad ?? 1), catalog);
+  const context = { design, report, catalog };
+  const { findRow, subjectOf, rowName } = familyOf(reference);
+  const row = findRow(report, reference);
+  const subject = subjectOf(context, reference);
+  if (!row || subject === null) return null;
+
+  const metric = definitionOf(reference);
+  const resolve = (text: DynamicText<AnyRow>): string => (typeof text === "string" ? text : text(row, context));
+  const title = metricTitle(metric, row);
+  const name = rowName === undefined ? subject.name : `${subject.name}, ${rowName(design, reference, row)}`;
+  const exactness = typeof metric.exactness === "function" ? metric.exactness(row, report) : metric.exactness;
+  return {
+    title: name === undefined ? capitalize(title) : `${name}: ${title}`,
+    value: formatMetric({ ...metric, digits: defaultDigits }, row, report),
+    formula: resolve(metric.formula),
+    substituted: metric.substituted && resolve(metric.substituted),
+    breakdown: metric.breakdown?.(row, context) ?? [],
+    assumptions: [...(metric.assumptions?.(row, context) ?? []), ...(subject.assumptions ?? [])],
+    advancedDefaults: subject.advancedDefaults ?? [],
+    exactness: exactness ?? row.exactness ?? byDefinition,
+  };
 }

@@ -10,20 +10,25 @@ export interface ExplanationContext {
   readonly catalog: Catalog;
 }
 
+export interface Assumption {
+  readonly setting: string;
+  readonly value: string;
+  /** Either "set in this design" or the source of the default. */
+  readonly source: string;
+  readonly isDefault: boolean;
+}
+
+export type BreakdownItem = readonly [label: string, value: string];
+
 export interface Explanation {
   readonly title: string;
   readonly value: string;
-  /** For example, "ρ = λ · S / (c · n)". */
   readonly formula: string;
-  /** The formula with this design's values, such as "0.71 = 1,968/s × 1.44 ms / 4". */
-  readonly substituted: string;
-  readonly values: readonly { readonly symbol: string; readonly meaning: string; readonly value: string }[];
-  readonly assumptions: readonly {
-    readonly setting: string;
-    readonly value: string;
-    /** Either "set in this design" or the source of the default. */
-    readonly source: string;
-    readonly isDefault: boolean;
-  }[];
+  /** The formula with this design's values, such as "71% = 1,968/s × 1.44 ms / 4". */
+  readonly substituted: string | undefined;
+  readonly breakdown: readonly BreakdownItem[];
+  readonly assumptions: readonly Assumption[];
+  /** The advanced settings that the design leaves at their defaults. */
+  readonly advancedDefaults: readonly Assumption[];
   readonly exactness: Accuracy;
 }

@@ -22,7 +22,7 @@ import {
 } from "#src/core/util/format.ts";
 import { digitsOfLimit, formatLimit, formatMaxRate } from "#src/core/util/format-limit.ts";
 import { estimateDigits } from "#src/core/util/precision.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
+import type { Assumption, BreakdownItem, ExplanationContext } from "./explanation.ts";
 
 type Report = ExplanationContext["report"];
 type Amount = number | null;
@@ -86,36 +86,25 @@ export interface MetricDefinition<Row> {
   readonly digits?: number;
   /** Returns the significant digits of a key metric, which its explanation also uses. Tables pass no report. */
   readonly precision?: (row: Row, report?: Report) => number;
+  /** Uses words instead of symbols, so that it needs no legend. */
   readonly formula: DynamicText<Row>;
-  /**
-   * The formula with this design's values. Defaults to the value itself, for metrics that are set instead of computed.
-   */
+  /** The formula with this design's values. Only the tiles, capacity, costs, and interview answers have one. */
   readonly substituted?: DynamicText<Row>;
-  /** Defines the formula's symbols. Defaults to those of the metric's group. */
-  readonly values?: (row: Row, context: ExplanationContext) => Explanation["values"];
-  /** The names of the settings that the metric depends on. Defaults to those of its group. */
-  readonly settings?: readonly string[];
-  /** The model's accuracy. Defaults to that of the metric's group. */
-  readonly exactness?: Accuracy | ((row: Row) => Accuracy);
+  readonly breakdown?: (row: Row, context: ExplanationContext) => readonly BreakdownItem[];
+  /** Inputs that aren't settings of the metric's component, connection, or journey. */
+  readonly assumptions?: (row: Row, context: ExplanationContext) => readonly Assumption[];
+  /** The model's accuracy. Defaults to the row's `exactness`, or else to `byDefinition`. */
+  readonly exactness?: Accuracy | ((row: Row, report: Report) => Accuracy | undefined);
 }
 
-/** The data and defaults that a group of related metrics shares. */
-interface MetricFamily<Row> {
-  readonly row: Row;
-  /** The name of the component, connection, or journey. Null for design-wide metrics. */
-  readonly name: string | null;
-  readonly values?: Explanation["values"];
-  readonly settings?: readonly string[];
-  readonly assume?: (settings: readonly string[]) => Explanation["assumptions"];
-  readonly exactness: Accuracy;
-}
+export type MetricDefinitions<Row, Name extends string = string> = Readonly<Record<Name, MetricDefinition<Row>>>;
 
 export type DisplayMetric<Row> = Pick<
   MetricDefinition<Row>,
   "title" | "shortTitle" | "unit" | "read" | "nullText" | "replacement" | "digits" | "precision"
 >;
 
-const defaultDigits = 3;
+export const defaultDigits = 3;
 
 export function formatAmount(unit: MetricUnit, amount: Amount, digits = defaultDigits): string {
   const format: Formatter = formatters[unit];
@@ -153,27 +142,6 @@ export function metricHeading<Row>({ title, shortTitle }: Pick<DisplayMetric<Row
   return shortTitle ?? capitalize(typeof title === "string" ? title : "");
 }
 
-export function buildExplanation<Row>(
-  context: ExplanationContext,
-  metric: MetricDefinition<Row>,
-  family: MetricFamily<Row>,
-): Explanation {
-  const { row, assume } = family;
-  const resolveText = (text: DynamicText<Row>): string => (typeof text === "string" ? text : text(row, context));
-  const title = metricTitle(metric, row);
-  const value = formatMetric({ ...metric, digits: defaultDigits }, row, context.report);
-  const exactness = metric.exactness ?? family.exactness;
-  return {
-    title: family.name === null ? capitalize(title) : `${family.name}: ${title}`,
-    value,
-    formula: resolveText(metric.formula),
-    substituted: metric.substituted === undefined ? value : resolveText(metric.substituted),
-    values: metric.values?.(row, context) ?? family.values ?? [],
-    assumptions: assume?.(metric.settings ?? family.settings ?? []) ?? [],
-    exactness: typeof exactness === "function" ? exactness(row) : exactness,
-  };
-}
-
 /** A table column that shows text instead of a metric. */
 export type TextColumn<Row> = readonly [heading: string, cell: (row: Row) => string];
 
@@ -208,4 +176,8 @@ export const approximate = (model: string, source: string, typicalErrorPercent: 
 
 export const byDefinition = exact("Definition", "Design settings");
 export const trafficEquations = exact("Traffic equations", "Jackson 1957; Lazowska et al. 1984, ch. 3");
+export const fluidLimit = approximate(
+  "Fluid limit of a backlog",
+  "Newell 1982, ch. 2; exact for means of a large backlog",
+);
 export const utilizationLaw = exact("Utilization law", "Lazowska et al. 1984, ch. 3 and 5");

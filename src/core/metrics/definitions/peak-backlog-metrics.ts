@@ -1,45 +1,37 @@
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
-import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import { findReportedNode } from "./element-lookup.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { approximate, buildExplanation, type MetricDefinition } from "./metric-definition.ts";
-
-const capacityOf = ({ maxBacklog, maxDelayMs }: PeakBacklogReport): string =>
-  formatRate((1000 * maxBacklog) / maxDelayMs);
+import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
 
 export const peakBacklogMetrics = {
   overloadMs: {
     title: "time above capacity",
     unit: "time",
     read: ({ overloadMs }) => overloadMs,
-    formula: "T, the time during which λ(t) > c",
+    formula:
+      "The time in a daily cycle, or in a burst of average length, during which the arrival rate exceeds capacity",
+    exactness: fluidLimit,
   },
   maxBacklog: {
     title: "max backlog",
     unit: "rounded",
     read: ({ maxBacklog }) => maxBacklog,
-    formula: "Q = ∫ (λ(t) − c) dt, over the time above capacity",
-    substituted: ({ maxBacklog, overloadMs }) =>
-      `Arrivals exceed capacity by ${formatRate((1000 * maxBacklog) / overloadMs)} on average for ${formatDurationMs(overloadMs)}`,
+    formula: "The arrivals that exceed capacity, summed over the time above capacity",
+    exactness: fluidLimit,
   },
   maxDelayMs: {
     title: "max queueing delay",
     unit: "time",
     read: ({ maxDelayMs }) => maxDelayMs,
-    formula: "Q / c",
-    substituted: (row) =>
-      `${formatDurationMs(row.maxDelayMs)} = ${formatCount(Math.round(row.maxBacklog))} / ${capacityOf(row)}`,
+    formula: "max backlog / capacity",
+    exactness: fluidLimit,
   },
   drainMs: {
     title: "time to drain",
     unit: "time",
     nullText: "never",
     read: ({ drainMs }) => drainMs,
-    formula: "The time after the overload until ∫ (c − λ(t)) dt = Q",
-    substituted: ({ maxBacklog, drainMs }) =>
-      drainMs === null
-        ? "The mean arrival rate exceeds capacity, so each peak adds to the backlog."
-        : `Capacity exceeds arrivals by ${formatRate((1000 * maxBacklog) / drainMs)} on average`,
+    formula:
+      "The time after the peak until spare capacity clears the backlog. If the mean arrival rate exceeds capacity, it never does.",
+    exactness: fluidLimit,
   },
   cycleMs: {
     title: "time between peaks",
@@ -47,26 +39,4 @@ export const peakBacklogMetrics = {
     read: ({ cycleMs }) => cycleMs,
     formula: "The period of a daily cycle, or the mean burst length divided by the fraction of time in bursts",
   },
-} as const satisfies Readonly<Record<string, MetricDefinition<PeakBacklogReport>>>;
-
-/** Explains a metric of the backlog that peaks build at a node. Returns null if they build none. */
-export function explainPeakBacklog(
-  context: ExplanationContext,
-  id: string,
-  name: keyof typeof peakBacklogMetrics,
-): Explanation | null {
-  const component = findReportedNode(context, id);
-  const row = component?.report.peakBacklog;
-  if (component === null || row === undefined) return null;
-  const arrivals = row.pattern === "daily" ? "a daily cycle" : "a burst of average length";
-  return buildExplanation<PeakBacklogReport>(context, peakBacklogMetrics[name], {
-    ...component,
-    row,
-    values: [
-      { symbol: "λ(t)", meaning: "arrival rate over time", value: arrivals },
-      { symbol: "c", meaning: "capacity", value: capacityOf(row) },
-    ],
-    settings: ["instances", "concurrency", "capacityPerSecond", "maxInstances"],
-    exactness: approximate("Fluid limit of a backlog", "Newell 1982, ch. 2; exact for means of a large backlog"),
-  });
-}
+} satisfies MetricDefinitions<PeakBacklogReport>;

@@ -1,11 +1,6 @@
-import { nodeName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
-import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { recoveryStrategyTitles } from "../text/data-text.ts";
-import { nodeAssumptions } from "./element-lookup.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, exact, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
 
 const typicalRange = approximate(
   "Typical range for the strategy",
@@ -32,11 +27,8 @@ const boundMetric = (quantity: RecoveryQuantity, side: "least" | "most"): Metric
   unit: "time",
   read: (recovery) => recovery[quantity]?.[side] ?? null,
   formula: "Based on the recovery strategy and any replicas or backups in the design",
-  substituted: (recovery) =>
-    `${formatDurationMs(recovery[quantity]?.least)} to ${formatDurationMs(recovery[quantity]?.most)}`,
-  ...(quantity === "lossMs"
-    ? { exactness: ({ lossFrom }) => (lossFrom === null ? typicalRange : dataLossExactness[lossFrom]) }
-    : {}),
+  exactness: ({ lossFrom }) =>
+    quantity === "lossMs" && lossFrom !== null ? dataLossExactness[lossFrom] : typicalRange,
 });
 
 export const recoveryMetrics = {
@@ -49,34 +41,6 @@ export const recoveryMetrics = {
     unit: "count",
     read: ({ costClass }) => costClass,
     formula: "0: none, 1: storage only, 2: running databases, 3: a scaled-down deployment, 4: a full duplicate",
-    substituted: ({ costClass, strategy }) =>
-      `${formatCount(costClass)} for ${recoveryStrategyTitles[strategy].toLowerCase()}`,
-  },
-} as const satisfies Readonly<Record<string, MetricDefinition<RecoveryReport>>>;
-
-/**
- * Explains recovery from a region outage. `region` is null for a design without regions. Returns null if there's no
- * data.
- */
-export function explainRecovery(
-  context: ExplanationContext,
-  region: string | null,
-  name: keyof typeof recoveryMetrics,
-): Explanation | null {
-  const recovery = context.report.data.recovery.find((entry) => entry.region === region);
-  const metric: MetricDefinition<RecoveryReport> = recoveryMetrics[name];
-  if (recovery === undefined || metric.read(recovery) === null) return null;
-  return buildExplanation(context, metric, {
-    row: recovery,
-    name: region === null ? "Whole design" : nodeName(context.design, region),
-    values: [
-      {
-        symbol: "strategy",
-        meaning: recovery.isStated ? "set on the region" : "inferred from the diagram",
-        value: recoveryStrategyTitles[recovery.strategy],
-      },
-    ],
-    assume: () => (region === null ? [] : nodeAssumptions(context, region, ["recovery"])),
     exactness: typicalRange,
-  });
-}
+  },
+} satisfies MetricDefinitions<RecoveryReport>;

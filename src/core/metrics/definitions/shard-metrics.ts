@@ -1,13 +1,5 @@
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { findReportedNode } from "./element-lookup.ts";
-import type { Explanation, ExplanationContext } from "./explanation.ts";
-import {
-  approximate,
-  buildExplanation,
-  exact,
-  type MetricDefinition as Metric,
-  trafficEquations,
-} from "./metric-definition.ts";
+import { approximate, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
 
 export const shardMetrics = {
   utilization: {
@@ -16,6 +8,7 @@ export const shardMetrics = {
     unit: "utilization",
     read: ({ utilization }) => utilization,
     formula: "(the shard's writes + its reads from the primary) / capacity of one machine",
+    exactness: trafficEquations,
   },
   replicaUtilization: {
     title: "replica utilization",
@@ -23,6 +16,7 @@ export const shardMetrics = {
     unit: "utilization",
     read: ({ replicaUtilization }) => replicaUtilization,
     formula: "(the shard's writes + reads per replica) / capacity of one machine",
+    exactness: trafficEquations,
   },
   replicationLagMs: {
     title: "p99 replication lag",
@@ -30,7 +24,7 @@ export const shardMetrics = {
     unit: "time",
     digits: 2,
     read: ({ replicationLagMs }) => replicationLagMs,
-    formula: "RTT / 2 + queueing delay + time to apply a write",
+    formula: "half the network round trip + queueing delay + time to apply a write",
     exactness: approximate("Writes are applied like any other request", "Bailis et al. 2012, section 3"),
   },
   failoverMs: {
@@ -39,8 +33,6 @@ export const shardMetrics = {
     unit: "time",
     read: ({ failoverMs }) => failoverMs,
     formula: "failure detection + promotion",
-    settings: ["failureDetectionMs", "promotionMs"],
-    exactness: exact("Definition", "Database settings"),
   },
   monthlyCost: {
     title: "monthly cost",
@@ -48,27 +40,7 @@ export const shardMetrics = {
     unit: "money",
     read: ({ monthlyCost }) => monthlyCost,
     formula: "cost of the primaries, standbys, and replicas / shards",
-    exactness: exact("Definition", "Database cost"),
   },
-} as const satisfies Readonly<Record<string, Metric<ShardReport>>>;
+} satisfies MetricDefinitions<ShardReport>;
 
 export type ShardMetric = keyof typeof shardMetrics;
-
-export function explainShard(
-  context: ExplanationContext,
-  id: string,
-  index: number,
-  name: ShardMetric,
-): Explanation | null {
-  const component = findReportedNode(context, id);
-  const row = context.report.data.sharding
-    .flatMap(({ perShard }) => perShard)
-    .find((shard) => shard.node === id && shard.index === index);
-  if (component === null || row === undefined || shardMetrics[name].read(row) === null) return null;
-  return buildExplanation<ShardReport>(context, shardMetrics[name], {
-    ...component,
-    row,
-    settings: ["shards", "hotShardShare", "replicasPerShard", "readFrom", "capacityPerSecond"],
-    exactness: trafficEquations,
-  });
-}

@@ -70,7 +70,7 @@ export function describeCutSet(design: Design, nodes: readonly NodeReport[], cut
 }
 
 /** Returns text such as "Web A and Web B (common cause)". */
-export function describeCommonCause(design: Design, ids: readonly string[]): string {
+function describeCommonCause(design: Design, ids: readonly string[]): string {
   return `${formatNameList(nodeNames(design, ids))} (common cause)`;
 }
 

@@ -7,6 +7,11 @@ import {
   hotKeyRequestFraction,
   remainingDatabaseCost,
 } from "#src/core/engine/sizing/cache-size.ts";
+import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
+import type { DesignCapacity } from "./design-capacity.ts";
+import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
 import {
   type Amount,
   buildFormula,
@@ -18,12 +23,7 @@ import {
   requirementOrDefault,
   requirementTerm,
   retentionTerm,
-} from "#src/core/metrics/definitions/formula.ts";
-import { formatBytes, formatPercent } from "#src/core/util/format.ts";
-import { clamp } from "#src/core/util/numbers.ts";
-import { secondsPerDay } from "#src/core/util/time-units.ts";
-import type { DesignCapacity } from "./design-capacity.ts";
-import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
+} from "./formula.ts";
 
 /** Zipf exponent. Six web traces ranged from 0.64 to 0.83 (Breslau et al. 1999). */
 const defaultSkew = 0.8;

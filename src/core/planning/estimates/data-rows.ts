@@ -3,19 +3,8 @@ import type { Requirements } from "#src/core/design/document.ts";
 import { majority, quorumTolerance } from "#src/core/engine/sizing/availability-estimates.ts";
 import { ratePerShard, shardsByVolume, shardsByWrites } from "#src/core/engine/sizing/database-sizing.ts";
 import { retainedBytes } from "#src/core/engine/sizing/traffic-rates.ts";
-import {
-  type Amount,
-  buildFormula,
-  derivedTerm,
-  formulaNote,
-  requirementOrDefault,
-  requirementTerm,
-  retentionTerm,
-  roundedUp,
-} from "#src/core/metrics/definitions/formula.ts";
 import { volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import { volumeFormulas } from "#src/core/metrics/definitions/volume-formulas.ts";
 import type { VolumeReport } from "#src/core/results/data-report.ts";
 import { capitalize, formatCount, formatRateOf } from "#src/core/util/format.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
@@ -28,6 +17,17 @@ import {
   rowsIfSet,
   ruleOfThumb,
 } from "./estimate-row.ts";
+import {
+  type Amount,
+  buildFormula,
+  derivedTerm,
+  formulaNote,
+  requirementOrDefault,
+  requirementTerm,
+  retentionTerm,
+  roundedUp,
+} from "./formula.ts";
+import { volumeFormulas } from "./volume-formulas.ts";
 
 export function dataGroup(
   requirements: Requirements,

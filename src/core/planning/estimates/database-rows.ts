@@ -4,6 +4,8 @@ import { bloomFilterBits, bloomFilterHashes } from "#src/core/engine/sizing/bloo
 import { defaultIndexOverhead, readCapacityPerSecond, writeSlowdown } from "#src/core/engine/sizing/database-sizing.ts";
 import { movedByModulo, movedOnRing, ringLoadVariation } from "#src/core/engine/sizing/key-rebalancing.ts";
 import { maxConnectionsForMemory, recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
+import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
 import {
   buildFormula,
   constantTerm,
@@ -14,9 +16,7 @@ import {
   requirementTerm,
   retentionTerm,
   roundedDown,
-} from "#src/core/metrics/definitions/formula.ts";
-import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
-import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
+} from "./formula.ts";
 import { poolSource } from "./server-rows.ts";
 
 /** A hash ring typically has 150 to 200 virtual nodes per shard. */

@@ -1,8 +1,8 @@
 import type { Requirements } from "#src/core/design/document.ts";
 import { type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
-import type { EstimateInput } from "#src/core/metrics/definitions/formula.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import type { EstimateInput } from "./formula.ts";
 
 export type EstimateUnit =
   | "per second"

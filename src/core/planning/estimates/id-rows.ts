@@ -10,15 +10,9 @@ import {
   spaceForCollision,
 } from "#src/core/engine/sizing/id-space.ts";
 import { ratePerSecond } from "#src/core/engine/sizing/traffic-rates.ts";
-import {
-  constantTerm,
-  inputsOf,
-  requirementOrDefault,
-  requirementTerm,
-  retentionTerm,
-} from "#src/core/metrics/definitions/formula.ts";
 import { formatCount, formatNumber, formatRate } from "#src/core/util/format.ts";
 import type { EstimateGroupSpec } from "./estimate-row.ts";
+import { constantTerm, inputsOf, requirementOrDefault, requirementTerm, retentionTerm } from "./formula.ts";
 
 /** Random IDs are long enough if the collision probability is below this value. */
 const acceptedCollision = constantTerm("acceptable collision probability", "number", 1e-6);

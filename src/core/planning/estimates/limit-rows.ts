@@ -8,6 +8,8 @@ import {
   maxTokenBucketRequests,
   slidingWindowCount,
 } from "#src/core/engine/sizing/traffic-rates.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
 import {
   buildFormula,
   constantTerm,
@@ -17,9 +19,7 @@ import {
   relabel,
   requirementOrDefault,
   requirementTerm,
-} from "#src/core/metrics/definitions/formula.ts";
-import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
+} from "./formula.ts";
 import { utilizationTargetTerm } from "./server-rows.ts";
 
 /** Cassandra's failure detector suspects a node at this phi, with one heartbeat per second. */

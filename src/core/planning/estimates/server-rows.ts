@@ -3,15 +3,6 @@ import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { meanInSystem, recommendedPoolSize, serversByLittle } from "#src/core/engine/sizing/server-count.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import {
-  buildFormula,
-  constantTerm,
-  derivedTerm,
-  inputsOf,
-  relabel,
-  requirementTerm,
-  roundedUp,
-} from "#src/core/metrics/definitions/formula.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { ConnectionPoolSummary, DesignCapacity } from "./design-capacity.ts";
 import {
@@ -22,6 +13,7 @@ import {
   rowsIfSet,
   ruleOfThumb,
 } from "./estimate-row.ts";
+import { buildFormula, constantTerm, derivedTerm, inputsOf, relabel, requirementTerm, roundedUp } from "./formula.ts";
 
 export const utilizationTargetTerm = constantTerm("utilization target", "share", utilizationTarget);
 

@@ -5,13 +5,13 @@ import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import type { PricedResource, Prices } from "#src/core/design/prices.ts";
 import { allowedDowntimeMinutes, periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "#src/core/metrics/definitions/formula.ts";
 import { formatSloValues, sortWorstFirst } from "#src/core/metrics/text/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatMoney } from "#src/core/util/format.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
 import { type DesignComparison, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet } from "./estimate-row.ts";
+import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "./formula.ts";
 
 export function sloGroup(
   requirements: Requirements,

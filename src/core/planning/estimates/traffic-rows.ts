@@ -1,15 +1,6 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { bandwidthBitsPerSecond, compoundGrowth } from "#src/core/engine/sizing/traffic-rates.ts";
-import {
-  type Amount,
-  buildFormula,
-  derivedTerm,
-  formulaNote,
-  relabel,
-  requirementOrDefault,
-  requirementTerm,
-} from "#src/core/metrics/definitions/formula.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
@@ -22,6 +13,15 @@ import {
   rowsIfSet,
   ruleOfThumb,
 } from "./estimate-row.ts";
+import {
+  type Amount,
+  buildFormula,
+  derivedTerm,
+  formulaNote,
+  relabel,
+  requirementOrDefault,
+  requirementTerm,
+} from "./formula.ts";
 
 const formatJourneyRate = (rate: number): string => `journeys total ${formatRateOf(rate)}`;
 

@@ -48,8 +48,8 @@ export function runProbe({ id, dimension, generate }: Probe, analyzed: AnalyzedD
       ...(explanation && {
         explained: [
           explanation.formula,
-          explanation.substituted,
-          ...explanation.values.map(({ symbol, meaning, value }) => `${symbol}: ${meaning}, ${value}`),
+          explanation.substituted ?? "",
+          ...explanation.breakdown.map((item) => item.join(": ")),
         ].filter((line) => line !== ""),
       }),
     };

@@ -1,8 +1,8 @@
 import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements, type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
+import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { formatSetting } from "../text/format-setting.ts";
-import { formatAmount, type MetricUnit } from "./metric-definition.ts";
 
 /** A formula term: its label, and the text that replaces the label when values are substituted. */
 export interface Term {
