@@ -30,7 +30,7 @@ export function CalibrationHost() {
       {
         id: "calibrate",
         name: "Calibrate from measurements",
-        hint: "Load test results, or measured latency",
+        hint: "Fit settings to load test results",
         group: "design",
         shortcuts: [],
         keywords: ["load test", "measured", "benchmark"],

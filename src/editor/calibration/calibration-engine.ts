@@ -30,7 +30,7 @@ export interface EngineProps {
   readonly createEngine: () => CalibrationEngine;
 }
 
-/** Each keystroke changes the request. */
+/** Each keystroke in the inspector changes the request. */
 const debounceMs = 300;
 
 /** Returns the latest response, which is stale unless `isCurrent`. Memoize `request`. A new one cancels the last. */

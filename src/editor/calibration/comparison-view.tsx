@@ -8,20 +8,18 @@ import { TextTable } from "./text-table.tsx";
 
 interface ComparisonProps {
   readonly comparisons: readonly MeasurementComparison[];
-  /** The same comparisons before a change. */
-  readonly before?: readonly MeasurementComparison[] | undefined;
 }
 
 /** One table per load. */
-export function ComparisonTables({ comparisons, before }: ComparisonProps): readonly JSX.Element[] {
+export function ComparisonTables({ comparisons }: ComparisonProps): readonly JSX.Element[] {
   return comparisons.flatMap(({ load, metrics }, index) => {
-    const rows = metrics.map((comparison, row) => {
+    const rows = metrics.map((comparison) => {
       const { metric, measured, predicted, difference } = comparison;
-      const earlier = before === undefined ? [] : [before[index]?.metrics[row]?.predicted ?? null];
       const text = formatDifference(difference);
       return [
         metricTitles[metric],
-        ...[measured, ...earlier, predicted].map((value) => formatMetric(metric, value)),
+        formatMetric(metric, measured),
+        formatMetric(metric, predicted),
         isMatch(comparison) || difference === null ? (
           text
         ) : (
@@ -37,7 +35,7 @@ export function ComparisonTables({ comparisons, before }: ComparisonProps): read
         // biome-ignore lint/suspicious/noArrayIndexKey: measurements have no ID.
         key={index}
         caption={`Predicted and measured at ${load}`}
-        headings={[`At ${load}`, "Measured", ...(before ? ["Before", "After"] : ["Predicted"]), "Difference"]}
+        headings={[`At ${load}`, "Measured", "Predicted", "Difference"]}
         rows={rows}
         nameColumns={1}
         isEven
@@ -47,7 +45,7 @@ export function ComparisonTables({ comparisons, before }: ComparisonProps): read
 }
 
 /** Plots the first metric that several loads have: throughput for a closed loop, or else a latency. */
-export function ComparisonChart({ comparisons }: Pick<ComparisonProps, "comparisons">): JSX.Element | null {
+export function ComparisonChart({ comparisons }: ComparisonProps): JSX.Element | null {
   const isClosed = comparisons.every(({ measurement }) => measurement.users !== undefined);
   const metrics = [...(isClosed ? (["ratePerSecond"] as const) : []), "p99Ms", "p95Ms", "p50Ms", "meanMs"] as const;
   for (const metric of metrics) {

@@ -11,8 +11,8 @@ import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import styles from "./calibration.module.css";
-import type { DialogInput } from "./measurement-rows.ts";
 
 function targetsOf({ journeys, nodes }: Design): readonly MeasurementTarget[] {
   const components = [...nodes.values()].filter(({ kind }) => canCalibrate(catalog.get(kind)));
@@ -44,46 +44,52 @@ export function initialTargetOf(session: Session, requested: MeasurementTarget |
   return wanted.find((target) => target != null && keys.has(keyOf(target))) ?? targets[0] ?? null;
 }
 
+export interface FitChoices {
+  readonly target: MeasurementTarget;
+  /** Null uses all requests. */
+  readonly endpoint: string | null;
+  /** The ID of the component to fit for a journey. */
+  readonly adjust?: string;
+}
+
 interface TargetFieldsProps {
   readonly design: Design;
-  readonly input: DialogInput;
+  readonly choices: FitChoices;
+  readonly runs: readonly NamedRun[];
   readonly calibration: Calibration | null;
-  readonly adjust: string | undefined;
-  readonly onTarget: (target: MeasurementTarget) => void;
-  readonly onAdjust: (id: string) => void;
-  readonly onEndpoint: (name: string | null) => void;
+  readonly onChange: (choices: FitChoices) => void;
 }
 
 const maxEndpoints = 200;
 
-export function TargetFields(props: TargetFieldsProps): JSX.Element {
-  const { design, input, calibration, adjust, onTarget, onAdjust, onEndpoint } = props;
+export function TargetFields({ design, choices, runs, calibration, onChange }: TargetFieldsProps): JSX.Element {
+  const { target: selected, endpoint, adjust } = choices;
   const targets = targetsOf(design);
-  const endpoints = unique(input.runs.flatMap(({ run }) => run.endpoints.map(({ name }) => name)));
-  const isJourney = input.target.type === "journey";
+  const endpoints = unique(runs.flatMap(({ run }) => run.endpoints.map(({ name }) => name)));
+  const isJourney = selected.type === "journey";
   const candidates = isJourney && calibration?.target.type === "journey" ? calibration.candidates : [];
   return (
     <div className={styles["fields"]}>
       <SelectField
         label="Measured at"
         hint={isJourney ? "From the client, including the network." : "At the component, including its calls."}
-        value={keyOf(input.target)}
+        value={keyOf(selected)}
         options={targets.map((target) => ({
           value: keyOf(target),
           label: `${target.type === "journey" ? "Journey" : "Component"}: ${targetNameOf(design, target)}`,
         }))}
-        onChange={(key) => onTarget(targets.find((target) => keyOf(target) === key) ?? input.target)}
+        onChange={(key) => onChange({ endpoint, target: targets.find((target) => keyOf(target) === key) ?? selected })}
       />
       {endpoints.length > 1 && (
         <SelectField
           label="Endpoint"
           hint="The requests to use from the files."
-          value={input.endpoint === null ? "" : `:${input.endpoint}`}
+          value={endpoint === null ? "" : `:${endpoint}`}
           options={[
             { value: "", label: "All requests" },
             ...endpoints.slice(0, maxEndpoints).map((name) => ({ value: `:${name}`, label: name })),
           ]}
-          onChange={(value) => onEndpoint(value === "" ? null : value.slice(1))}
+          onChange={(value) => onChange({ ...choices, endpoint: value === "" ? null : value.slice(1) })}
         />
       )}
       {candidates.length > 0 && (
@@ -92,7 +98,7 @@ export function TargetFields(props: TargetFieldsProps): JSX.Element {
           hint="It gets the time that the others don't explain."
           value={adjust ?? calibration?.adjusted ?? ""}
           options={candidates.toSorted().map((id) => ({ value: id, label: nodeName(design, id) }))}
-          onChange={onAdjust}
+          onChange={(id) => onChange({ ...choices, adjust: id })}
         />
       )}
     </div>

@@ -1,10 +1,13 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import { unique } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import type { CalibrationEngine } from "./calibration-engine.ts";
 
 interface ResultFiles {
   readonly read: (files: readonly File[]) => void;
+  /** Every distinct run that has been read. */
+  readonly runs: readonly NamedRun[];
   readonly isReading: boolean;
   /** Why files of the last batch couldn't be read. */
   readonly errors: readonly string[];
@@ -14,13 +17,12 @@ interface ResultFiles {
 export function useResultFiles(
   createEngine: () => CalibrationEngine,
   requested: readonly File[] | undefined,
-  onRead: (runs: readonly NamedRun[]) => void,
 ): ResultFiles {
   const [batch, setBatch] = useState<readonly (readonly File[])[]>([]);
+  const [runs, setRuns] = useState<readonly NamedRun[]>([]);
   const [errors, setErrors] = useState<readonly string[]>([]);
   const read = (files: readonly File[]) => setBatch((queued) => (queued.includes(files) ? queued : [...queued, files]));
   const enqueue = useEffectEvent(read);
-  const deliver = useEffectEvent(onRead);
   useEffect(() => void (requested && enqueue(requested)), [requested]);
 
   const [files] = batch;
@@ -30,18 +32,18 @@ export function useResultFiles(
     let isCanceled = false;
     void Promise.all(files.map((file) => engine.call("read", file))).then((responses) => {
       if (isCanceled) return;
-      const runs: NamedRun[] = [];
+      const added: NamedRun[] = [];
       const problems: string[] = [];
       for (const [index, response] of responses.entries()) {
         const file = files[index]?.name ?? "";
         if (!response.ok) problems.push(`${file}: Reading failed: ${response.problem}`);
-        else if (response.value.ok) runs.push(...response.value.value.map((run) => ({ file, run })));
+        else if (response.value.ok) added.push(...response.value.value.map((run) => ({ file, run })));
         else {
           const { line, message } = response.value.problem;
           problems.push(`${file}${line === undefined ? "" : `, line ${line}`}: ${message}`);
         }
       }
-      deliver(runs);
+      setRuns((earlier) => [...earlier, ...added.filter((run) => !earlier.some((other) => sameJson(other, run)))]);
       setErrors(unique(problems));
       setBatch((queued) => queued.slice(1));
     });
@@ -50,5 +52,5 @@ export function useResultFiles(
       engine.dispose();
     };
   }, [createEngine, files]);
-  return { read, isReading: files !== undefined, errors };
+  return { read, runs, isReading: files !== undefined, errors };
 }

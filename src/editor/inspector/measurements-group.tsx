@@ -16,7 +16,7 @@ interface MeasurementsGroupProps {
 
 const title = "Measurements";
 
-/** Shows predicted beside measured, and opens the dialog that edits the measurements. */
+/** Shows predicted beside measured, and opens the calibration dialog. */
 export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGroupProps): JSX.Element | null {
   const session = useSessionCommands();
   const port = useUi(calibrationPortSlice);
@@ -45,9 +45,7 @@ export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGro
     >
       <div ref={content} className={styles["section"]}>
         {count === 0 ? (
-          <p className={styles["quiet"]}>
-            Enter a measured rate and percentiles, or drop a load test result, to fit the settings to your system.
-          </p>
+          <p className={styles["quiet"]}>Add a load test result to fit the settings to your system.</p>
         ) : (
           <Suspense>
             <port.Comparison key={`${target.type} ${target.id}`} target={target} />
@@ -56,7 +54,7 @@ export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGro
         {isReadOnly ? null : (
           <div className={styles["actions"]}>
             <Button size="small" onClick={() => showCalibration(session, { target })}>
-              {count === 0 ? "Add measurements" : "Edit and calibrate"}
+              {count === 0 ? "Add measurements" : "Calibrate"}
             </Button>
           </div>
         )}

@@ -5,7 +5,6 @@ import { Banner } from "#src/editor/widgets/banner.tsx";
 import { describeRun, readingHeadings, readingRows } from "#src/io/measurements/reading-rows.ts";
 import { caveatsOf, type NamedRun, toMeasurements } from "#src/io/measurements/to-measurements.ts";
 import styles from "./calibration.module.css";
-import { ComparisonChart, ComparisonTables } from "./comparison-view.tsx";
 import { TextTable } from "./text-table.tsx";
 
 function Notes({ notes }: { readonly notes: readonly string[] }): JSX.Element | null {
@@ -27,7 +26,7 @@ interface RunSummaryProps {
   readonly earlier: readonly NamedRun[];
 }
 
-/** A file's readings, folded, and its caveats. */
+/** A file's readings and caveats. The readings of later files are folded. */
 export function RunSummary({ named, endpoint, earlier }: RunSummaryProps): JSX.Element {
   const { file, run } = named;
   const caveats = caveatsOf(run, endpoint);
@@ -35,7 +34,7 @@ export function RunSummary({ named, endpoint, earlier }: RunSummaryProps): JSX.E
   const isUsable = toMeasurements(named, endpoint).length > 0;
   return (
     <div className={styles["run"]}>
-      <details open={!isUsable}>
+      <details open={!isUsable || earlier.length === 0}>
         <summary>
           Readings of <bdi translate="no">{file}</bdi> <span className={styles["hint"]}>{describeRun(run)}</span>
         </summary>
@@ -57,9 +56,9 @@ export function RunSummary({ named, endpoint, earlier }: RunSummaryProps): JSX.E
   );
 }
 
-/** The settings that Apply changes, and their effect on the predictions. */
-export function CalibrationPreview({ calibration }: { readonly calibration: Calibration }): JSX.Element {
-  const { changes, refusals, notes, before, after } = calibration;
+/** The settings that Apply changes, and what the measurements can't show. */
+export function ChangeSummary({ calibration }: { readonly calibration: Calibration }): JSX.Element {
+  const { changes, refusals, notes } = calibration;
   return (
     <>
       {refusals.map((refusal) => (
@@ -67,36 +66,27 @@ export function CalibrationPreview({ calibration }: { readonly calibration: Cali
           {refusal}
         </Banner>
       ))}
+      {changes.length > 0 && (
+        <>
+          <h3>Settings that change</h3>
+          <TextTable
+            caption="Settings that change"
+            headings={["Component", "Setting", "Before", "After", "Label"]}
+            rows={changes.map(({ text, status }) => [
+              text.component,
+              text.setting,
+              ...(["before", "after"] as const).map((key) => (
+                <span key={key} className={styles["value"]}>
+                  {text[key]}
+                </span>
+              )),
+              capitalize(status ?? ""),
+            ])}
+            nameColumns={2}
+          />
+        </>
+      )}
       <Notes notes={notes} />
-      <div className={styles["columns"]}>
-        {changes.length > 0 && (
-          <div className={styles["section"]}>
-            <h3>Settings that change</h3>
-            <TextTable
-              caption="Settings that change"
-              headings={["Component", "Setting", "Before", "After", "Label"]}
-              rows={changes.map(({ text, status }) => [
-                text.component,
-                text.setting,
-                ...(["before", "after"] as const).map((key) => (
-                  <span key={key} className={styles["value"]}>
-                    {text[key]}
-                  </span>
-                )),
-                capitalize(status ?? ""),
-              ])}
-              nameColumns={2}
-            />
-            <ComparisonChart comparisons={after} />
-          </div>
-        )}
-        {after.some(({ metrics }) => metrics.length > 0) && (
-          <div className={styles["section"]}>
-            <h3>Predicted and measured</h3>
-            <ComparisonTables comparisons={after} before={changes.length > 0 ? before : undefined} />
-          </div>
-        )}
-      </div>
     </>
   );
 }
