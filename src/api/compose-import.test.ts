@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { redactSource } from "#src/io/import/redact-source.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
@@ -230,14 +229,6 @@ test("lists a shared limit once, and no secret", () => {
   const env = "WEB_CONCURRENCY=2\nRATE_LIMIT=10/s\nPOOL_PASSWORD=1234\nMAX_AGE=0\nSLOWLOG_MAX_LEN=9\nCATALOG_MAXCONN=5";
   const { unread } = open({ ...project("db: {image: postgres, env_file: .env}", api), ".env": env });
   expect(unread).toEqual(["api RATE_LIMIT", "api CATALOG_MAXCONN", "api --max-jobs"]);
-});
-
-test.each([
-  ["redis.conf", "maxmemory 1gb\nrequirepass hunter2"],
-  ["haproxy.cfg", "listen stats\n  stats auth admin:hunter2"],
-  ["gunicorn.conf.py", 'import db\ndb.connect("hunter2")'],
-])("hides the secret in %s from the source view", (path, text) => {
-  expect(redactSource(text, path)).not.toContain("hunter2");
 });
 
 describe("proxies", () => {

@@ -42,7 +42,7 @@ test.describe("on a first visit", () => {
   test("a dropped Compose file shows its bottleneck after one typed rate and one click", async ({ page }) => {
     await openHome(page);
 
-    await test.step("Cancel stores nothing, and no view shows a secret", async () => {
+    await test.step("Cancel stores nothing, and the preview shows no secret", async () => {
       // The home page itself stores its empty list of designs.
       await expect.poll(() => dumpStorage(page)).toContain("plimsoll.designs");
       // Playwright enables interception asynchronously, so start it a round trip before the key press.
@@ -52,13 +52,7 @@ test.describe("on a first visit", () => {
       await chooser.setFiles({ name: "compose.yaml", mimeType: "text/yaml", buffer: Buffer.from(compose) });
       await preview(page).getByRole("button", { name: "Set writes" }).click();
       await expect(page.getByLabel("Percentage of writes")).toBeFocused();
-      await list(page, "Guessed")
-        .getByRole("button", { name: /^Calls from api to Stripe/ })
-        .click();
-      await expect(list(page, "Source lines").locator("mark")).toContainText("STRIPE_KEY");
-      await expectNoSecrets(page);
-      await preview(page).getByRole("radio", { name: "Source" }).check();
-      await expect(list(page, "Text of compose.yaml")).toContainText("POSTGRES_PASSWORD");
+      await expect(list(page, "Guessed")).toContainText(/STRIPE_KEY \(line\s\d+\)/);
       await expectNoSecrets(page);
       await preview(page).getByRole("button", { name: "Cancel" }).click();
       await expect(preview(page)).toHaveCount(0);
@@ -113,7 +107,7 @@ test("importing a changed file again keeps the user's edits", async ({ page }) =
     .replace("search:\n    image: elasticsearch:8", "files:\n    image: minio/minio");
   await dropFile(page, "compose.yaml", changed);
   for (const change of [/^Added files/, /^Changed .*api/, /^Removed search/])
-    await expect(list(page, "Changes").getByRole("button", { name: change }).first()).toBeVisible();
+    await expect(list(page, "Changes").getByRole("listitem").filter({ hasText: change }).first()).toBeVisible();
   await expectNoViolations(page, "an update", "dialog");
   await preview(page).getByRole("button", { name: "Update design" }).click();
   await expect(componentNode(page, "api")).toHaveAccessibleName(/6 instances/);
@@ -150,20 +144,13 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
   await tabTo(preview(page).getByRole("group", { name: "Calls from api to Stripe" }).getByLabel("Keep"), "Shift+Tab");
   await page.keyboard.press("ArrowRight");
   await expect(preview(page).getByRole("button", { name: "Import 9 components" })).toBeVisible();
-  await tabTo(list(page, "Found").getByRole("button", { name: "db" }), "Shift+Tab");
-  await page.keyboard.press("Enter");
-  await expect(list(page, "Source lines")).toContainText("postgres:16");
-  await expectNoViolations(page, "the diagram view", "dialog");
-
-  await tabTo(preview(page).getByRole("img", { name: /^Diagram of 9 components/ }), "Shift+Tab");
-  const zoom = preview(page).getByRole("toolbar", { name: "Zoom" });
-  const fitted = await zoom.innerText();
-  await page.keyboard.press("+");
-  await expect(zoom).not.toHaveText(fitted);
-  await tabTo(preview(page).getByRole("radio", { name: "Diagram" }), "Shift+Tab");
-  await page.keyboard.press("ArrowRight");
-  await expect(list(page, "Text of pasted text").locator("mark").first()).toContainText("db:");
-  await expectNoViolations(page, "the source view", "dialog");
+  await expect(list(page, "Found")).toContainText(/db line\s\d+/);
+  const diagram = preview(page).getByRole("img", { name: /^Diagram of 9 components/ });
+  await tabTo(diagram, "Shift+Tab");
+  await expect
+    .poll(() => diagram.locator("img").evaluate((image: HTMLImageElement) => image.naturalWidth))
+    .toBeGreaterThan(0);
+  await expectNoViolations(page, "the preview", "dialog");
 
   await tabTo(reads);
   await page.keyboard.press("Enter");
@@ -211,9 +198,6 @@ test("a folder, added files, and pages change the preview", { tag: "@prove" }, a
     await (await pendingChooser).setFiles({ name: ".env", mimeType: "text/plain", buffer });
     await expect(list(page, "Found")).toContainText("1 connection");
     await expect(list(page, "Warnings")).toHaveCount(0);
-    await preview(page).getByRole("radio", { name: "Source" }).check();
-    await preview(page).getByLabel("File", { exact: true }).selectOption(".env");
-    await expect(list(page, "Text of .env")).toContainText("APP_TOKEN");
     await expectNoSecrets(page);
   });
 
@@ -253,16 +237,19 @@ test("a load test result calibrates a design in one undo step", async ({ page })
     (_, index) => `${1_700_000_000_000 + index * 50},${20 + (index % 40)},home,true`,
   );
 
+  const result = ["timeStamp,elapsed,label,success", ...samples].join("\n");
+
   await test.step("a result on the home page starts a design", async () => {
     await openHome(page);
-    await dropFile(page, "run.jtl", ["timeStamp,elapsed,label,success", ...samples].join("\n"));
+    await dropFile(page, "run.jtl", result);
     await page.getByRole("button", { name: "Start a new design" }).click();
     await expect(dialog.getByRole("table", { name: "Settings that change" })).toBeVisible();
-    await expectNoViolations(page, "calibration preview");
+    await expect(dialog.getByRole("table", { name: "Readings of run.jtl" })).toBeVisible();
+    await expectNoViolations(page, "calibration");
     await dialog.getByRole("button", { name: "Cancel" }).click();
   });
 
-  await test.step("typed values are checked, fitted, and labeled", async () => {
+  await test.step("a bad file is rejected, and a chosen result is fitted and labeled", async () => {
     await componentNode(page, "API").click();
     await page.keyboard.press("ControlOrMeta+K");
     for (const term of ["load test", "measured"]) {
@@ -271,18 +258,25 @@ test("a load test result calibrates a design in one undo step", async ({ page })
     }
     await page.keyboard.press("Escape");
     await runCommand(page, "k6");
-    await dialog.getByLabel("Rate, measurement 1").pressSequentially("0.5");
-    await dialog.getByLabel("p50, measurement 1").fill("40");
-    await dialog.getByLabel("p99, measurement 1").fill("30");
-    await expect(dialog.getByText("p99 is below p50")).toBeVisible();
-    await dialog.getByLabel("p99, measurement 1").fill("200");
+    await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
+    const choose = async (name: string, text: string) => {
+      const pendingChooser = page.waitForEvent("filechooser");
+      await dialog.getByRole("button", { name: "Open result files" }).click();
+      await (await pendingChooser).setFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+    };
+    await choose("notes.txt", "Nothing was measured.");
+    await expect(dialog.getByRole("alert")).toContainText("notes.txt");
+    await choose("run.jtl", result);
     await dialog.getByRole("button", { name: "Apply" }).click();
-    await expect(inspector.getByRole("row", { name: /^p99 200\sms (?:199|20[01])\sms/ })).toBeVisible();
-    await expect(inspector.getByRole("table", { name: /at 0\.5\sreq/ })).toBeVisible();
+    await expect(inspector.getByRole("row", { name: /^p50 38\sms 3[7-9](?:\.\d)?\sms/ })).toBeVisible();
     await expect(label.first()).toBeVisible();
   });
 
-  await test.step("Undo removes the measurement and the settings", async () => {
+  await test.step("the measurements can be removed, and Undo also removes the settings", async () => {
+    await inspector.getByRole("button", { name: "Calibrate", exact: true }).click();
+    await dialog.getByRole("button", { name: "Remove measurements" }).click();
+    await expect(inspector.getByRole("button", { name: "Add measurements" })).toBeVisible();
+    await page.getByRole("button", { name: /^Undo/ }).click();
     await page.getByRole("button", { name: /^Undo/ }).click();
     await expect(inspector.getByRole("button", { name: "Add measurements" })).toBeVisible();
     await expect(label).toHaveCount(0);

@@ -6,7 +6,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { renderDiagram } from "#src/io/svg/render-svg.ts";
+import { drawDiagram } from "#src/io/svg/render-svg.ts";
 import { findBlockedRoutes, findMergeFaults } from "#tests/support/io/route-faults.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
@@ -22,7 +22,7 @@ test.each([...realisticDesigns, ...generatedDesigns(20)])(
 
     const name = "REST over TLS";
     const named = { ...design, edges: new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name }])) };
-    const { labels } = renderDiagram(named, catalog, null, { theme: "light", withSource: false, isSketch: true });
+    const { labels } = drawDiagram(named, catalog, null, { theme: "light", isSketch: true });
     expect([...labels.values()].map(({ shape }) => shape.lines.join(" "))).toEqual(edges.map(() => name));
     const taken: Box[] = [...obstacles.values()];
     for (const { center, shape } of labels.values()) {

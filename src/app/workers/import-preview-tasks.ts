@@ -1,14 +1,15 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { SourceLines, SourceSummary } from "#src/editor/import/import-engine.ts";
+import type { PreviewImage, SourceSummary } from "#src/editor/import/import-engine.ts";
 import { type BuiltImport, buildImport } from "#src/io/import/build-import.ts";
-import type { ImportSource, SourceFile } from "#src/io/import/graph-reader.ts";
+import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
-import { redactSource } from "#src/io/import/redact-source.ts";
 import { matchesDesign } from "#src/io/import/update-design.ts";
-import { type RenderedDiagram, type RenderOptions, renderDiagram } from "#src/io/svg/render-svg.ts";
+import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 
 export function summarizeSource(source: ImportSource, openDesign: Design | null): SourceSummary {
   return {
@@ -28,36 +29,20 @@ export function buildPreview(
   return buildImport(source, choices, base ?? undefined);
 }
 
-/** Draws cards with an empty metrics row, in which the dialog shows their source. */
-export function drawPreview(
-  { design, preview }: BuiltImport,
-  options: Pick<RenderOptions, "theme" | "logos" | "isExpanded"> & { readonly isOverview: boolean },
-): RenderedDiagram {
-  const edgeTexts = new Map(
-    preview.guessed.flatMap((row) =>
-      row.type === "choice" && row.edgeId !== undefined
-        ? [[row.edgeId, { chip: row.selected, label: design.edges.get(row.edgeId)?.name ?? "" }] as const]
-        : [],
-    ),
-  );
-  return renderDiagram(design, catalog, null, {
+/** The pixels that the dialog has for a diagram in a laptop's window. */
+const space = { width: 820, height: 560 };
+/** The largest card font, 26 px, is about 8 px high at this zoom. */
+const minZoom = 0.3;
+
+export function drawPreview(design: Design, options: Pick<RenderOptions, "theme" | "logos">): PreviewImage {
+  const { width, height } = sceneOf(design, kindDirectory.isContainer).bounds;
+  const zoom = clamp(Math.min(space.width / width, space.height / height), minZoom, 1);
+  const svg = renderSvg(design, catalog, null, {
     ...options,
-    edgeTexts,
+    zoom,
     background: "transparent",
-    isSketch: options.isOverview,
-    hasBlankMetrics: true,
+    isSketch: true,
     withSource: false,
   });
-}
-
-const redactedLines = new WeakMap<SourceFile, readonly string[]>();
-
-export function readRedactedLines(
-  { files }: ImportSource,
-  { path, first, count }: { readonly path: string; readonly first: number; readonly count: number },
-): SourceLines {
-  const file = files.find((other) => other.path === path);
-  if (file === undefined) return { first, lines: [], total: 0 };
-  const all = getOrCreate(redactedLines, file, () => redactSource(file.text, path).replace(/\n$/, "").split("\n"));
-  return { first, lines: all.slice(first - 1, first - 1 + count), total: all.length };
+  return { svg, minSize: { minWidth: width * minZoom, minHeight: height * minZoom } };
 }

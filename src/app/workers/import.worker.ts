@@ -54,11 +54,10 @@ const handlers: Handlers = {
     return outcomes;
   },
   build: async ({ choices, base }) => (await loadPreview()).buildPreview(currentSource(), choices, base),
-  async draw({ hasLogos, built, ...options }) {
+  async draw({ design, theme, hasLogos }) {
     const logos = hasLogos ? await import("#src/io/logos/logo-of.ts").catch(() => null) : null;
-    return (await loadPreview()).drawPreview(built, { ...options, logos: logos?.allLogos });
+    return (await loadPreview()).drawPreview(design, { theme, logos: logos?.allLogos });
   },
-  readLines: async (request) => (await loadPreview()).readRedactedLines(currentSource(), request),
 };
 
 serveRequests(handlers);

@@ -1,5 +1,5 @@
 import { FileCode2, FilePlus2 } from "lucide-react";
-import { useId, useMemo, useState } from "react";
+import { useId } from "react";
 import { useStore } from "zustand";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
@@ -23,8 +23,6 @@ import type { SourceSummary } from "./import-engine.ts";
 import { fileNameOf } from "./import-text.ts";
 import { PreviewDiagram } from "./preview-diagram.tsx";
 import { PreviewLists } from "./preview-lists.tsx";
-import { listItems } from "./selected-item.ts";
-import { SourceView } from "./source-lines.tsx";
 import { TrafficForm } from "./traffic-form.tsx";
 
 /** The design that's open behind the dialog. `refusal` explains why the import can't update it. */
@@ -38,11 +36,6 @@ interface ImportDialogProps {
   readonly onCancel: () => void;
 }
 
-const views = [
-  { value: "diagram", label: "Diagram" },
-  { value: "source", label: "Source" },
-] as const;
-
 const targets = [
   { value: "update", label: "Update this design" },
   { value: "new", label: "New design" },
@@ -50,16 +43,11 @@ const targets = [
 
 export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel }: ImportDialogProps) {
   const { summary, choices, isUpdate, built, isBusy, error, notice } = useStore(draft.store);
-  const [view, setView] = useState<(typeof views)[number]["value"]>("diagram");
-  const [selectedId, setSelectedId] = useState<string | null>(null);
   const scope = useId();
-  const items = useMemo(() => (built === null ? [] : listItems(built.preview)), [built]);
   if (built === null) return null;
-  const { preview } = built;
+  const { design, preview } = built;
   const { collapseOffer } = preview;
-  const { engine } = draft;
   const { paths, pages, folderName } = summary;
-  const selected = items.find(({ id }) => id === selectedId) ?? null;
   const keepsTraffic = isUpdate && offer !== null && "design" in offer && hasTraffic(offer.design);
   const otherFiles = paths.length > 1 ? ` and ${formatQuantity(paths.length - 1, "more file")}` : "";
   const onlyPage = pages?.names.length === 1 ? ` (${pages.names[0]})` : "";
@@ -72,19 +60,17 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
       title={folderName ? `Import ${folderName}${onlyPage}` : `Import ${fileNameOf(paths[0] ?? "")}${otherFiles}`}
       description={describeImport(summary, preview)}
       actions={
-        <div className={styles["actions"]}>
-          {pages !== undefined && pages.names.length > 1 && (
-            <div className={styles["pages"]}>
-              <SelectField
-                label="Page"
-                value={String(pages.selected)}
-                options={pages.names.map((label, index) => ({ value: String(index), label }))}
-                onChange={(index) => draft.selectPage(Number(index))}
-              />
-            </div>
-          )}
-          <SegmentedControl label="View" value={view} options={views} onChange={setView} />
-        </div>
+        pages !== undefined &&
+        pages.names.length > 1 && (
+          <div className={styles["pages"]}>
+            <SelectField
+              label="Page"
+              value={String(pages.selected)}
+              options={pages.names.map((label, index) => ({ value: String(index), label }))}
+              onChange={(index) => draft.selectPage(Number(index))}
+            />
+          </div>
+        )
       }
       footer={
         <FieldScope value={scope}>
@@ -108,29 +94,21 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
         <div className={styles["progress"]}>
           {isBusy && <ProgressBar label="Updating the preview" value={null} delayMs={400} />}
         </div>
-        {view === "source" ? (
-          <SourceView key={selectedId} engine={engine} summary={summary} at={selected?.at} />
-        ) : (
-          <PreviewDiagram
-            key={`${pages?.selected} ${isUpdate}`}
-            engine={engine}
-            summary={summary}
-            built={built}
-            selected={selected}
-            onSelect={setSelectedId}
-          >
-            <p className={styles["merge"]}>
-              <FilePlus2 size={14} />
-              <span>
-                Drop or{" "}
-                <button type="button" onClick={onChooseFiles}>
-                  choose more files
-                </button>{" "}
-                to merge them{mergeExamples[summary.formats[0]?.folder ?? ""]}
-              </span>
-            </p>
-          </PreviewDiagram>
-        )}
+        <PreviewDiagram
+          engine={draft.engine}
+          design={design}
+          label={`Diagram of ${formatQuantity(preview.componentCount, "component")} and ${formatQuantity(design.edges.size, "connection")}`}
+        />
+        <p className={styles["merge"]}>
+          <FilePlus2 size={14} />
+          <span>
+            Drop or{" "}
+            <button type="button" onClick={onChooseFiles}>
+              choose more files
+            </button>{" "}
+            to merge them{mergeExamples[summary.formats[0]?.folder ?? ""]}
+          </span>
+        </p>
       </div>
       <div className={styles["side"]}>
         {error !== null && <Banner tone="over">{error}</Banner>}
@@ -158,14 +136,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
             />
           </div>
         )}
-        <PreviewLists
-          built={built}
-          answers={choices.answers}
-          mainPath={paths[0]}
-          selectedId={selectedId}
-          onSelect={setSelectedId}
-          onAnswer={draft.answer}
-        />
+        <PreviewLists built={built} answers={choices.answers} mainPath={paths[0]} onAnswer={draft.answer} />
       </div>
     </Dialog>
   );

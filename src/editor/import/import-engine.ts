@@ -6,7 +6,6 @@ import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
 import type { ImageTheme } from "#src/io/svg/image-options.ts";
-import type { RenderedDiagram } from "#src/io/svg/render-svg.ts";
 
 export interface ChosenFile {
   readonly path: string;
@@ -28,14 +27,13 @@ export type FileOutcome =
   | Exclude<ReadOutcome, { readonly type: "graph" }>
   | { readonly type: "graph"; readonly summary: SourceSummary };
 
-export interface SourceLines {
-  /** The number of the first line, from 1. */
-  readonly first: number;
-  readonly lines: readonly string[];
-  readonly total: number;
+export interface PreviewImage {
+  readonly svg: string;
+  /** The size in pixels below which the names can't be read. */
+  readonly minSize: { readonly minWidth: number; readonly minHeight: number };
 }
 
-/** The requests to the import worker. All but `read` refer to the last graph that was read. */
+/** The requests to the import worker. `build` refers to the last graph that was read. */
 export interface ImportRequests {
   read(request: {
     readonly files: readonly ChosenFile[];
@@ -44,15 +42,7 @@ export interface ImportRequests {
   }): readonly FileOutcome[];
   /** Builds a new design, or updates `base`. */
   build(request: { readonly choices: ImportChoices; readonly base: Design | null }): Result<BuiltImport, Problem>;
-  draw(request: {
-    readonly built: BuiltImport;
-    readonly theme: ImageTheme;
-    readonly isOverview: boolean;
-    readonly isExpanded: boolean;
-    readonly hasLogos: boolean;
-  }): RenderedDiagram;
-  /** Returns lines of a file with their secrets hidden. */
-  readLines(request: { readonly path: string; readonly first: number; readonly count: number }): SourceLines;
+  draw(request: { readonly design: Design; readonly theme: ImageTheme; readonly hasLogos: boolean }): PreviewImage;
 }
 
 export interface ImportEngine {

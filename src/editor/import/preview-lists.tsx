@@ -6,36 +6,37 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
-import type { ChangeRow, ChoiceRow, ImportChoices, PreviewRow, ToggleRow } from "#src/io/import/import-preview.ts";
+import type {
+  ChangeRow,
+  ChoiceRow,
+  FoundComponent,
+  ImportChoices,
+  PreviewRow,
+  ToggleRow,
+} from "#src/io/import/import-preview.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { formatLocation } from "./import-text.ts";
 import styles from "./preview-lists.module.css";
 import { ChoiceMenu, Row, Toggle } from "./preview-rows.tsx";
-import { hasUsefulLines, itemOfComponent, warningId } from "./selected-item.ts";
 
 interface PreviewListsProps {
   readonly built: BuiltImport;
   /** These can be newer than `built`, so controls show them at once. */
   readonly answers: ImportChoices["answers"];
   readonly mainPath: string | undefined;
-  readonly selectedId: string | null;
-  readonly onSelect: (itemId: string | null) => void;
   readonly onAnswer: (rowId: string, value: boolean | string) => void;
 }
 
 const changeTypes = ["added", "changed", "removed"] as const;
 
-export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, onAnswer }: PreviewListsProps) {
+export function PreviewLists({ built, answers, mainPath, onAnswer }: PreviewListsProps) {
   const { design, preview } = built;
   const { changes, guessed, warnings } = preview;
   const skipped: readonly (PreviewRow | ToggleRow)[] = [...preview.skipped, ...preview.skippedLimits];
   const found = preview.found.filter(({ isGuess }) => !isGuess);
-  const hasLines = hasUsefulLines(preview);
-  const selectable = (id: string, at: SourceLocation | undefined) => ({
-    location: at === undefined || !hasLines ? null : formatLocation(at, mainPath),
-    isSelected: id === selectedId,
-    onSelect: () => onSelect(id === selectedId ? null : id),
-  });
+  const hasLines = hasUsefulLines(found);
+  const locate = (at: SourceLocation | undefined) =>
+    at === undefined || !hasLines ? null : formatLocation(at, mainPath);
   const isOn = (row: ToggleRow): boolean => (answers?.[row.id] ?? row.isOn) === true;
   const toggle = (row: ToggleRow, words: readonly [string, string]) => (
     <Toggle label={row.title} words={words} isOn={isOn(row)} onChange={(value) => onAnswer(row.id, value)} />
@@ -44,20 +45,12 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
     row.type === "toggle" ? (
       toggle(row, ["Keep", "Drop"])
     ) : (
-      <ChoiceMenu row={row} isHighlighted={row.id === selectedId} onChange={(option) => onAnswer(row.id, option)} />
+      <ChoiceMenu row={row} onChange={(option) => onAnswer(row.id, option)} />
     );
-  const isSelected = ({ id }: { readonly id: string }): boolean => id === selectedId;
   return (
     <>
       {changes !== undefined && (
-        <Section
-          icon={<GitCompareArrows />}
-          title="Changes"
-          note={summarizeChanges(changes)}
-          items={changes}
-          limit={8}
-          isSelected={isSelected}
-        >
+        <Section icon={<GitCompareArrows />} title="Changes" note={summarizeChanges(changes)} items={changes} limit={8}>
           {(row) => (
             <Row
               key={row.id}
@@ -70,7 +63,7 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
                 </>
               }
               reason={row.reason}
-              {...selectable(row.id, row.at)}
+              location={locate(row.at)}
             >
               {toggle(row, ["Apply", "Skip"])}
             </Row>
@@ -83,22 +76,18 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
         note={preview.connectionSummary}
         items={found}
         limit={14}
-        isSelected={(component) => isSelected(itemOfComponent(component))}
         className={styles["components"]}
       >
-        {(component) => {
-          const [{ id }, node] = [itemOfComponent(component), design.nodes.get(component.nodeId)];
-          const { instances, autoscaling } = component;
+        {({ nodeId, name, at, instances, autoscaling }) => {
+          const node = design.nodes.get(nodeId);
           const count = autoscaling
             ? `${autoscaling.min}–${autoscaling.max} instances`
             : instances && formatQuantity(instances, "instance");
           return (
-            <li key={id}>
-              <button type="button" aria-current={id === selectedId} onClick={selectable(id, undefined).onSelect}>
-                <ComponentTile kind={node?.kind ?? ""} node={node} size={19} />
-                <span className={styles["name"]}>{component.name}</span>{" "}
-                {count && <span className={styles["reason"]}>{count}</span>}
-              </button>
+            <li key={nodeId}>
+              <ComponentTile kind={node?.kind ?? ""} node={node} size={19} />
+              <span className={styles["name"]}>{name}</span>{" "}
+              <span className={styles["reason"]}>{[count, locate(at)].filter(Boolean).join(", ")}</span>
             </li>
           );
         }}
@@ -111,44 +100,22 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
           items={warnings}
           limit={3}
         >
-          {({ message, at }, index) => (
-            <Row key={warningId(index)} reason={message} isCompact {...selectable(warningId(index), at)} />
-          )}
+          {({ message, at }, index) => <Row key={index} reason={message} isCompact location={locate(at)} />}
         </Section>
       )}
       {guessed.length > 0 && (
-        <Section
-          icon={<GuessMark />}
-          title="Guessed"
-          note="You can change these later"
-          items={guessed}
-          limit={6}
-          isSelected={isSelected}
-        >
+        <Section icon={<GuessMark />} title="Guessed" note="You can change these later" items={guessed} limit={6}>
           {(row) => (
-            <Row key={row.id} title={row.title} reason={row.reason} {...selectable(row.id, row.at)}>
+            <Row key={row.id} title={row.title} reason={row.reason} location={locate(row.at)}>
               {guessControl(row)}
             </Row>
           )}
         </Section>
       )}
       {skipped.length > 0 && (
-        <Section
-          icon={<CircleMinus />}
-          title="Skipped"
-          note="Not in the design"
-          items={skipped}
-          limit={6}
-          isSelected={isSelected}
-        >
+        <Section icon={<CircleMinus />} title="Skipped" note="Not in the design" items={skipped} limit={6}>
           {(row) => (
-            <Row
-              key={row.id}
-              title={row.title}
-              reason={row.reason}
-              isCompact={"isOn" in row}
-              {...selectable(row.id, row.at)}
-            >
+            <Row key={row.id} title={row.title} reason={row.reason} isCompact={"isOn" in row} location={locate(row.at)}>
               {"isOn" in row && (
                 <button
                   type="button"
@@ -171,6 +138,12 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
   );
 }
 
+/** Returns false for a minified or compressed file, in which every component is on the same line. */
+function hasUsefulLines(found: readonly FoundComponent[]): boolean {
+  const lines = found.flatMap(({ at }) => (at === undefined ? [] : [`${at.line} ${at.file}`]));
+  return lines.length < 2 || new Set(lines).size > 1;
+}
+
 function summarizeChanges(changes: readonly ChangeRow[]): string {
   const counts = changeTypes.flatMap((type) => {
     const count = changes.filter(({ change }) => change === type).length;
@@ -186,15 +159,13 @@ interface SectionProps<Item> {
   readonly items: readonly Item[];
   /** The number of items to show at first, so that every section is within reach. */
   readonly limit: number;
-  /** The selected item is shown even if it's beyond the limit. */
-  readonly isSelected?: (item: Item) => boolean;
   readonly className?: string | undefined;
   readonly children: (item: Item, index: number) => ReactNode;
 }
 
 const itemsPerClick = 200;
 
-function Section<Item>({ icon, title, note, items, limit, isSelected, className, children }: SectionProps<Item>) {
+function Section<Item>({ icon, title, note, items, limit, className, children }: SectionProps<Item>) {
   const titleId = useId();
   const [extra, setExtra] = useState(0);
   // A button that reveals a single row would take as much space as the row.
@@ -208,9 +179,7 @@ function Section<Item>({ icon, title, note, items, limit, isSelected, className,
         <Badge>{formatCount(items.length)}</Badge>
         <span className={styles["note"]}>{note}</span>
       </div>
-      <ul className={className}>
-        {items.map((item, index) => (index < count || isSelected?.(item) === true ? children(item, index) : null))}
-      </ul>
+      <ul className={className}>{items.slice(0, count).map(children)}</ul>
       {items.length > limit + 1 && (
         <button
           type="button"

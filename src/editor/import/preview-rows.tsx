@@ -1,5 +1,5 @@
 import { ChevronDown } from "lucide-react";
-import { type ReactNode, useEffect, useRef } from "react";
+import type { ReactNode } from "react";
 import chipStyles from "#src/editor/shared/guess-chip.module.css";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -13,28 +13,21 @@ interface RowProps {
   readonly reason: string;
   /** Such as "line 6". */
   readonly location: string | null;
-  readonly isSelected: boolean;
-  readonly onSelect: () => void;
   /** Puts the title and the reason on one line. */
   readonly isCompact?: boolean;
   /** The control that answers the row. */
   readonly children?: ReactNode;
 }
 
-export function Row({ title, reason, location, isSelected, onSelect, isCompact = false, children }: RowProps) {
-  const element = useRef<HTMLLIElement>(null);
-  // A click in the diagram can select a row that's scrolled out of view.
-  useEffect(() => {
-    if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
-  }, [isSelected]);
+export function Row({ title, reason, location, isCompact = false, children }: RowProps) {
   return (
-    <li ref={element} className={classNames(styles["row"], isCompact && styles["compact"])}>
-      <button type="button" className={styles["subject"]} aria-current={isSelected} onClick={onSelect}>
+    <li className={classNames(styles["row"], isCompact && styles["compact"])}>
+      <div className={styles["subject"]}>
         {title !== undefined && <span className={styles["title"]}>{title}</span>}{" "}
         <span className={styles["reason"]}>
           {location === null ? reason : reason === "" ? location : `${reason.replace(/\.$/, "")} (${location})`}
         </span>
-      </button>
+      </div>
       {children}
     </li>
   );
@@ -60,12 +53,11 @@ export function Toggle({ label, words: [on, off], isOn, onChange }: ToggleProps)
 
 interface ChoiceMenuProps {
   readonly row: ChoiceRow;
-  readonly isHighlighted: boolean;
   readonly onChange: (option: string) => void;
 }
 
 /** A dashed chip while the value is a guess, as on the canvas, and a solid one after the user changes it. */
-export function ChoiceMenu({ row: { title, options, selected }, isHighlighted, onChange }: ChoiceMenuProps) {
+export function ChoiceMenu({ row: { title, options, selected }, onChange }: ChoiceMenuProps) {
   const isGuess = selected === options[0];
   if (options.length < 2) return <span className={classNames(styles["choice"], styles["reason"])}>{selected}</span>;
   return (
@@ -83,7 +75,6 @@ export function ChoiceMenu({ row: { title, options, selected }, isHighlighted, o
           className={classNames(chipStyles["chip"], styles["choice"])}
           aria-label={`${title}: ${selected}`}
           data-guess={isGuess}
-          data-highlighted={isHighlighted || undefined}
         >
           {isGuess && <GuessMark />}
           <span className={chipStyles["text"]}>{selected}</span>

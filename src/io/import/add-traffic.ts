@@ -121,7 +121,7 @@ export function addSchedules(
     } else if (own.length > 0) continue;
     else if (!isWanted || ![...design.edges.values()].some((edge) => edge.source === source && !edge.drawnOnly))
       rows.skipLimits(node, [{ attribute: "schedule", reason: rate === 0 ? "It never runs" : fix }], at);
-    else if (rows.toggle("guessed", { ...row, title: `One request per run of ${name}`, nodeId: source }, true)) {
+    else if (rows.toggle("guessed", { ...row, title: `One request per run of ${name}` }, true)) {
       const id = draft.newId(`${source}-runs`);
       draft.journeys.set(id, { id, name, source, operation: "write", ...fields });
     }
@@ -140,8 +140,8 @@ function weighClients(clients: readonly DesignNode[], rows: ImportRows): readonl
   const staffCount = clients.filter(isStaff).length;
   return clients.map((client) => {
     if (!isStaff(client) || staffCount === clients.length) return 1;
-    const { id: nodeId, name } = client;
-    const row = { id: `share:${nodeId}`, title: `Requests from ${name}`, reason: "The name suggests staff", nodeId };
+    const { id, name } = client;
+    const row = { id: `share:${id}`, title: `Requests from ${name}`, reason: "The name suggests staff" };
     const onePercent = (clients.length - staffCount) / Math.max(1, 100 - staffCount);
     return rows.choose({ ...row, options: ["1% of the rate", "as many as other clients"] }) === 0 ? onePercent : 1;
   });
@@ -178,8 +178,7 @@ function connectClient(
   const { entryPoint: reason = `Nothing else calls ${entries.length === 1 ? "it" : "them"}`, at } =
     added.get(first.id) ?? {};
   const title = `Calls from ${client.name ?? client.id} to ${names}`;
-  if (!rows.toggle("guessed", { id: clientRowId, title, reason, nodeId: client.id, ...(at && { at }) }, true))
-    return null;
+  if (!rows.toggle("guessed", { id: clientRowId, title, reason, ...(at && { at }) }, true)) return null;
   draft.nodes.set(client.id, client);
   // A page loads before it calls an API.
   for (const { id: target } of entries.toSorted(descending(({ kind }) => Number(kind === "cdn")))) {

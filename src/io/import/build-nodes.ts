@@ -35,7 +35,7 @@ export function buildNodes(layer: Layer): ReadonlyMap<string, BuiltNode> {
   const ancestors = new Map(
     [...all.values()].map((component) => [component, groupsAround(component, all, layer.rows)]),
   );
-  const kept = new Set([...all.values()].filter((component) => isKept(component, ids.get(component.key) ?? "", layer)));
+  const kept = new Set([...all.values()].filter((component) => isKept(component, layer)));
   const groupsOf = (list: Iterable<ImportedComponent>) =>
     new Set([...list].flatMap((component) => (component.isGroup === true ? [] : (ancestors.get(component) ?? []))));
   const filled = groupsOf(kept);
@@ -69,8 +69,8 @@ function assignIds(components: readonly ImportedComponent[], { current, matches 
   );
 }
 
-function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: string, layer: Layer): boolean {
-  const row = { id: `component:${key}`, title: toLabel(name), nodeId, ...(at && { at }) };
+function isKept({ key, name, at, guess, skipped }: ImportedComponent, layer: Layer): boolean {
+  const row = { id: `component:${key}`, title: toLabel(name), ...(at && { at }) };
   if (skipped !== undefined)
     return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.get(key)?.from !== undefined);
   if (guess === undefined) return true;

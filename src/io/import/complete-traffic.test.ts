@@ -73,9 +73,9 @@ describe("an idle component", () => {
   ])("in %s gets calls from %s, unless the user drops them", (lines, call) => {
     const { guessed, coverage } = chart(lines).preview;
     expect(coverage?.unreached).toEqual([]);
-    const { id = "", nodeId } = guessed.find(({ title }) => title === `Calls from ${call}`) ?? {};
+    const { id = "" } = guessed.find(({ title }) => title === `Calls from ${call}`) ?? {};
     const dropped = chart(lines, { answers: { [id]: false } }).preview;
-    expect(dropped.coverage?.unreached).toContain(nodeId);
+    expect(dropped.coverage?.unreached).toContain(id.replace("reach:", ""));
     expect(dropped.warnings.at(-1)?.message).toMatch(/^No traffic reaches/);
   });
 

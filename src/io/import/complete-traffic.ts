@@ -60,7 +60,7 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
           if (coverage?.unreached.includes(record.id)) idleIds.add(record.id);
       return rows.toggle(
         isOn ? "guessed" : "skipped",
-        { id: `reach:${nodeId}`, title, reason: text, nodeId, ...(at && { at }) },
+        { id: `reach:${nodeId}`, title, reason: text, ...(at && { at }) },
         isOn,
       );
     }),

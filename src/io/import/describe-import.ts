@@ -27,13 +27,12 @@ export function describeImport(
   const found = nodes.flatMap(({ id, name = id }): readonly FoundComponent[] => {
     const component = components.get(id);
     if (component === undefined) return current?.nodes.has(id) ? [] : [{ nodeId: id, name, isGuess: true }];
-    const { caption, at, guess, sizes: { instances = 1, autoscaling } = {} } = component;
+    const { at, guess, sizes: { instances = 1, autoscaling } = {} } = component;
     const isGuess = guess !== undefined;
     return [
       {
         nodeId: id,
         name,
-        ...(caption && { caption }),
         ...(at && { at }),
         ...(instances > 1 && { instances }),
         ...(autoscaling && autoscaling.max > autoscaling.min && { autoscaling }),
@@ -41,15 +40,12 @@ export function describeImport(
       },
     ];
   });
-  const edgeIds = new Map([...links].map(([id, { connection }]) => [connection.key, id]));
-  const withEdgeId = <Row extends ToggleRow | ChoiceRow>(row: Row): Row => {
-    const [, key] = /^(?:\d+:)?(?:connection|direction):(.*)/s.exec(row.id) ?? [];
-    const edgeId = key === undefined ? undefined : edgeIds.get(key);
-    return edgeId === undefined ? row : { ...row, edgeId };
-  };
+  const edgeIds = new Map<string | undefined, string>([...links].map(([id, { connection }]) => [connection.key, id]));
+  const edgeIdOf = ({ id, edgeId = "" }: ChoiceRow): string =>
+    edgeIds.get(/^(?:\d+:)?(?:connection|direction):(.*)/s.exec(id)?.[1]) ?? edgeId;
   // In an update, the list of changes covers what to keep, and the guesses about existing items are already settled.
-  const isOpen = ({ id, type, edgeId = "" }: ToggleRow | ChoiceRow): boolean =>
-    current === undefined || id === clientRowId || (type === "choice" && !current.edges.has(edgeId));
+  const isOpen = (row: ToggleRow | ChoiceRow): boolean =>
+    current === undefined || row.id === clientRowId || (row.type === "choice" && !current.edges.has(edgeIdOf(row)));
   const rankOf = ({ id, type }: ToggleRow | ChoiceRow): number =>
     id === clientRowId ? 0 : type === "toggle" ? 1 : /^(?:traffic|split):/.test(id) ? 3 : 2;
   const changes = rows.changes.toSorted(ascending((item) => changeOrder.indexOf(item.change)));
@@ -58,8 +54,8 @@ export function describeImport(
     found,
     connectionSummary: summarizeConnections(declared),
     declaredConnectionCount: declared.length,
-    guessed: rows.guessed.map(withEdgeId).filter(isOpen).sort(ascending(rankOf)),
-    skipped: rows.skipped.map(withEdgeId),
+    guessed: rows.guessed.filter(isOpen).sort(ascending(rankOf)),
+    skipped: rows.skipped,
     skippedLimits: rows.skippedLimits,
     ...(current !== undefined && { changes }),
     warnings: rows.warnings,

@@ -23,7 +23,7 @@ export interface ReadInput extends ReadOptions {
   readonly files: readonly [SourceFile, ...SourceFile[]];
   /**
    * Returns another provided file, such as ".env" or an included file, or undefined if there is none.
-   * @param isHidden leaves the file out of the source view
+   * @param isHidden leaves the file out of the import's list of files
    */
   readonly findFile: (path: string, isHidden?: boolean) => SourceFile | undefined;
 }

@@ -20,8 +20,6 @@ export interface ImportChoices {
 export interface FoundComponent {
   readonly nodeId: string;
   readonly name: string;
-  /** Such as "postgres:16". */
-  readonly caption?: string;
   readonly at?: SourceLocation;
   /** Set if the source states more than one. */
   readonly instances?: number;
@@ -39,8 +37,7 @@ export interface PreviewRow {
   /** Such as "api has a variable named STRIPE_KEY" or "Runs once and exits". */
   readonly reason: string;
   readonly at?: SourceLocation;
-  /** The row's component or connection. The design lacks it if the item is dropped or skipped. */
-  readonly nodeId?: string;
+  /** The connection that a guess is about. */
   readonly edgeId?: string;
 }
 

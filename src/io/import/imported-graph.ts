@@ -98,8 +98,6 @@ export interface ImportedComponent extends ImportedItem {
   readonly hints?: readonly string[];
   /** The type to use if neither the hints nor the name give one. */
   readonly fallbackKind?: string;
-  /** A short caption for the preview, such as "postgres:16". */
-  readonly caption?: string;
   readonly description?: string;
   /** Set if outside traffic arrives here. It gives the evidence, such as "proxy publishes port 443". */
   readonly entryPoint?: string;

@@ -40,7 +40,7 @@ export function mergeEdges(
     const provenance = { from: edge.from ?? "", ...(!isMeasured && { imported: factsOf(edge) }) };
     const mine = matches.get(edge) ?? (isMeasured ? findHop(edge, design, links) : undefined);
     const id = mine?.id ?? nextId(merged, edge.id);
-    const row = { id: `${key}\n${edge.id}`, title: titleOf(mine ?? edge), edgeId: id, ...(at && { at }) };
+    const row = { id: `${key}\n${edge.id}`, title: titleOf(mine ?? edge), ...(at && { at }) };
     if (mine === undefined) {
       const [source, target] = [current.nodes.get(edge.source), current.nodes.get(edge.target)];
       const wasRemoved = target && source && isOwn(source) && linkedKeysOf(source).includes(link.target.component.key);
@@ -82,8 +82,7 @@ export function mergeEdges(
     if (isUsers || builtKeys.has(parseOrigin(edge)?.key ?? "")) return [];
     const isEdited = routedIds.has(id) || edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
     const reason = `No longer in the source${isEdited ? ", but you changed it" : ""}`;
-    if (rows.remove({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason, edgeId: id }, !isEdited))
-      return [id];
+    if (rows.remove({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason }, !isEdited)) return [id];
     if (rows.lostInputs.length === 0) edges.set(id, omit(edge, "imported"));
     return [];
   });

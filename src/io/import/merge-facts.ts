@@ -15,7 +15,7 @@ type Item = DesignNode | DesignEdge;
 interface MergeOptions<Record extends Item> {
   /** The facts as this source last set them, or null if the record didn't come from it. */
   readonly base: Settings | null;
-  readonly row: Pick<ChangeRow, "id" | "title" | "at" | "nodeId" | "edgeId">;
+  readonly row: Pick<ChangeRow, "id" | "title" | "at">;
   readonly rows: ImportRows;
   /** Returns the changed record in a valid form, or null if it has none. */
   readonly repair: (item: Record) => Record | null;

@@ -38,7 +38,6 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     const row = {
       id: key,
       title: mine?.name ?? node.name ?? "",
-      nodeId: node.id,
       ...(component.at && { at: component.at }),
     };
     if (mine === undefined) {
@@ -106,13 +105,12 @@ function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, la
     const isEdited = !leftOutIds.has(id) && (hasAdditions || !sameJson(factsOf(node), importedFactsOf(node)));
     const gone = leftOutIds.has(id) ? "Left out of this import" : "No longer in the source";
     const reason = isEdited ? `${gone}, but you changed it` : gone;
-    if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason, nodeId: id }, !isEdited))
-      ids.push(id);
+    if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason }, !isEdited)) ids.push(id);
     else nodes.set(id, omit(node, "imported"));
   }
   for (const { id, name = id } of findAbsent(layer, isOwn)) {
     const reason = "Its file isn't in this import";
-    if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason, nodeId: id }, false)) ids.push(id);
+    if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason }, false)) ids.push(id);
   }
   const removed = removeItems({ ...design, nodes }, { ids, children: "lift" });
   return removed.ok ? removed.value : design;

@@ -55,7 +55,7 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
         .replace(/^Guessed because |\.$/g, "")
         .replace(/^(?:the|a|each|few|data from|journey names) /, capitalize),
       options: [label, ...alternatives.map((alternative) => alternative.label)],
-      ...(type === "connection" ? { edgeId: record } : { nodeId: record }),
+      ...(type === "connection" && { edgeId: record }),
       ...(at && { at }),
     });
     const values = alternatives[index - 1]?.values;
@@ -70,7 +70,6 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
       reason: `Each request goes to one of ${Math.max(2, targets.length)} targets`,
       // A router always picks one target, so its split has no alternative.
       options: ["even split", ...(guesses.every(({ values }) => "calls" in values) ? ["every target"] : [])],
-      nodeId: caller,
       ...(at && { at }),
     });
     if (index > 0) for (const { type, record } of guesses) replace({ type, record, values: { calls: 1 } });
@@ -84,7 +83,6 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
       title: `Reads of ${nodeName(design, id)}`,
       reason: "Assumes that clients send their reads to the replicas",
       options: ["reads from replicas", "reads from primary"],
-      nodeId: id,
       ...(at && { at }),
     });
     if (index > 0) replace({ type: "replica", record: id, values: { readFrom: "primary" } });

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { openFiles } from "../open-file.ts";
-import { redactSource } from "./redact-source.ts";
 import { summarizeImport } from "./summarize-import.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -304,7 +303,6 @@ test.each(named(readable))("stores, shows, and logs no secret from %s", (_, file
     design: printDesignFile(design),
     preview: JSON.stringify([imported.preview, imported.source.graph.pages, notes]),
     summary: summarizeImport(imported.source, imported.preview, design, Number.POSITIVE_INFINITY).join("\n"),
-    source: imported.source.files.map(({ path, text }) => redactSource(text, path)).join("\n"),
   };
   const leaks = Object.entries(outputs).flatMap(([output, text]) =>
     secretsIn(text).map((secret) => `${output}: ${secret}`),

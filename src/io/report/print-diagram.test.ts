@@ -6,14 +6,12 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { range } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
-import { renderDiagram } from "../svg/render-svg.ts";
+import { drawDiagram } from "../svg/render-svg.ts";
 import { diagramAreas } from "./page-layout.ts";
 import { DiagramPrinter, type PrintedDiagram } from "./print-diagram.ts";
 
 const printerOf = (design: Design) => new DiagramPrinter({ design, catalog }, { nodes: [], edges: [] }, {});
-const cardsOf = (design: Design) => [
-  ...renderDiagram(design, catalog, null, { theme: "page", withSource: false }).cards.values(),
-];
+const cardsOf = (design: Design) => [...drawDiagram(design, catalog, null, { theme: "page" }).cards.values()];
 
 function grid(columns: number, rows: number): Design {
   const nodes = range(columns * rows).map((index) => ({

@@ -2,7 +2,7 @@ import { icons } from "#library/icons.ts";
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
@@ -92,8 +92,6 @@ export interface RenderOptions extends AppearanceOptions {
   readonly isOverview?: boolean;
   /** The scale at which the diagram will be shown. Defaults to 1. */
   readonly zoom?: number;
-  /** Replaces the text of these connections, by ID. */
-  readonly edgeTexts?: ReadonlyMap<string, EdgeText>;
   /** Draws every component, even those in collapsed groups. */
   readonly isExpanded?: boolean;
   /** Anchor IDs by node ID, for pages that turn nodes into links. */
@@ -115,27 +113,8 @@ export function renderSvg(
   report: DiagramMetrics | null,
   options: RenderOptions,
 ): string {
-  return renderDiagram(design, catalog, report, options).svg;
-}
-
-/** An SVG, and where it draws each item, in canvas units. */
-export interface RenderedDiagram {
-  readonly svg: string;
-  readonly view: Box;
-  readonly cards: ReadonlyMap<string, Box>;
-  readonly routes: ReadonlyMap<string, { readonly points: readonly Position[] }>;
-  readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
-}
-
-/** Like `renderSvg`, for a caller that draws on top of the image or makes it clickable. */
-export function renderDiagram(
-  design: Design,
-  catalog: Catalog,
-  report: DiagramMetrics | null,
-  options: RenderOptions,
-): RenderedDiagram {
   const drawn = drawDiagram(design, catalog, report, options);
-  const { cards, routes, labels, backdrop } = drawn;
+  const { labels, backdrop } = drawn;
   const legend = options.hasLegend === true ? drawn.legend : [];
   // A label can extend halfway into the margin. A negative size still gives the right sides.
   const labelCores = [...labels.values()].map(({ center, shape }): Box => {
@@ -155,11 +134,13 @@ export function renderDiagram(
   const svg = [svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"]
     .filter((element) => element !== "")
     .join("\n");
-  const file = `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
-  return { svg: file, view, cards, routes, labels };
+  return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
 }
 
-export interface DrawnDiagram extends Pick<RenderedDiagram, "cards" | "routes" | "labels"> {
+/** Positions are in canvas units. */
+export interface DrawnDiagram {
+  readonly cards: ReadonlyMap<string, Box>;
+  readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
   /** The SVG elements. */
   readonly body: string;
   /** The box around the cards, groups, and annotations. */
@@ -230,7 +211,7 @@ export function drawDiagram(
       const hasWrites = journey ? journey.isWrite && journey.path.edgeIds.has(id) : "any";
       const text =
         merged === undefined
-          ? (options.edgeTexts?.get(id) ?? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites }))
+          ? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites })
           : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
       return [id, { ...appearance.edgeStyle(edge), text }] as const;
     }),
@@ -316,7 +297,6 @@ export function drawDiagram(
     backdrop,
     legend: legendEntries(subjects, palette, backdrop),
     cards: scene.nodeBoxes,
-    routes,
     labels,
     truncatedNotes: scene.annotations.flatMap(({ annotation, box, image }) =>
       annotation.type !== "arrow" && image === undefined && fitAnnotationText(annotation, box, textScale).isTruncated

@@ -46,7 +46,6 @@ export function toGraph(chart: Chart): ImportedGraph {
         name: kind === undefined ? withoutCount(name, sizes) : name,
         ...(isGroup ? { isGroup, ...definedFields({ kind }) } : chooseTypeHints(evidence)),
         ...(parent !== undefined && { parent: parent.key }),
-        ...(technology && { caption: technology.slice(0, limits.labelLength) }),
         ...(description && { description }),
         ...definedFields({ skipped, sizes, settings }),
       };

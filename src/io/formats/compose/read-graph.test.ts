@@ -55,7 +55,7 @@ describe("a typical project", () => {
       "indexer -> search",
       "proxy -> api",
     ]);
-    expect(component("api")).toMatchObject({ key: "services.api", caption: "node:22", at: { line: 7, endLine: 20 } });
+    expect(component("api")).toMatchObject({ key: "services.api", at: { line: 7, endLine: 20 } });
   });
 
   test("gives the evidence for each guess and each skipped service", () => {

@@ -45,7 +45,7 @@ export function readService(name: string, service: YamlNode, project: Project): 
   const exportedName = textAt(service, "labels", "plimsoll.name");
   const isLocalBuild = service.fields?.has("build") === true && !context?.includes(":");
   const stage = kind === undefined ? readStage(service, project) : undefined;
-  // The source view can't redact a Dockerfile, so its values cite the build.
+  // A Dockerfile's values cite the build.
   const { at } = nodeAt(service, "build") ?? service;
   const commandOf = (key: string, text: string | undefined) =>
     nodeAt(service, key) || !text ? itemsAt(service, key) : [{ text, at }];
@@ -76,7 +76,6 @@ export function readService(name: string, service: YamlNode, project: Project): 
       product: textAt(service, "labels", "plimsoll.product"),
       image: stage && isInfrastructureImage(stage.image) ? stage.image : textAt(service, "image"),
       buildName: isLocalBuild ? baseName(context ?? "").replace(/^\.+$/, "") : undefined,
-      caption: isLocalBuild && !service.fields?.has("image") ? `build ${context ?? "."}`.slice(0, 60) : undefined,
       exposure:
         mainPort === undefined
           ? undefined

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { redactSource } from "#src/io/import/redact-source.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { detect } from "./detect.ts";
 import { Evaluator } from "./evaluator.ts";
@@ -236,7 +235,7 @@ test("prefers staging to development", () => {
   expect(open({ "dev/a.tf": web(""), "staging/a.tf": web("") }).graph.pages?.selected).toBe(1);
 });
 
-test("keeps secrets out of the design, the preview, and the source view", () => {
+test("keeps secrets out of the design and the preview", () => {
   const { design, preview, source } = open({
     "main.tf": `variable "size" {\n sensitive = true\n default = "hunter1"\n}
 module "a" { source = "git::https://user:hunter2@example.com/a.git" }
@@ -254,9 +253,7 @@ E
     "terraform.tfvars": 'size = "hunter6"',
     key: "hunter7",
   });
-  const view = source.files.map(({ path, text }) => redactSource(text, path) + redactSource(text)).join("\n");
-  expect(printDesignFile(design) + JSON.stringify([preview, source.graph]) + view).not.toMatch(/hunter/);
-  expect(view).toMatch(/instance_type = lower\(var.size\)[\s\S]*count = 2/);
+  expect(printDesignFile(design) + JSON.stringify([preview, source.graph])).not.toMatch(/hunter/);
 });
 
 test("requests no file outside the folder", () => {

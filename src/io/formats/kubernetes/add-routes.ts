@@ -172,7 +172,6 @@ export function addRoutes(deployed: readonly Deployed[], routes: readonly Route[
       name,
       at: resource.node.at,
       kind: product === "Kong" ? "api-gateway" : "load-balancer",
-      caption: kindName,
       ...(open.size === 0 || group.some((route) => open.has(route)) ? { exposure } : { isInternal: true }),
       links,
       ...definedFields({

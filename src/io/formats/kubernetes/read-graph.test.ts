@@ -144,7 +144,6 @@ describe("workloads", () => {
       workload("api", {}, { pod: { containers } }),
       resource("HorizontalPodAutoscaler", "h", { spec: scaler }),
     ).component("api");
-    expect(api?.caption).toBe("app:3");
     expect(api?.sizes).toEqual({
       instances: 2,
       autoscaling: { min: 2, max: 9, targetCpus: 0.6 * 9.25 },
@@ -187,7 +186,7 @@ describe("workloads", () => {
     });
     const { calls, component } = read(workload("api"), patch, ...database);
     expect(calls).toEqual(["api -> pg"]);
-    expect(component("api")).toMatchObject({ caption: "app", sizes: { instances: 4 } });
+    expect(component("api")).toMatchObject({ sizes: { instances: 4 } });
   });
 });
 

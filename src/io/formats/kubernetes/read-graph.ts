@@ -195,7 +195,6 @@ function addCloudSql(deployed: readonly Deployed[]): Workload[] {
       key: "(cloud-sql)",
       name: "Cloud SQL",
       product: "Cloud SQL",
-      caption: "sidecar",
       at: proxy.at,
     };
     workload.links.push({ type: "route", target: database, evidence: "sidecars", at: proxy.at });

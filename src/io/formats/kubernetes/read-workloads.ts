@@ -102,10 +102,7 @@ function readWithoutPods(
   endpoints: OptionalNode,
 ): Partial<Workload> | undefined {
   const host = resource.kind === "Service" ? findOutsideHost(resource, endpoints) : undefined;
-  if (host === undefined) {
-    const described = readOperatorResource(resource, manifests);
-    return described && { ...described, caption: resource.kind };
-  }
+  if (host === undefined) return readOperatorResource(resource, manifests);
   // An alias for a Service in the cluster isn't a component.
   if (/\.svc(?:\.|$)/.test(host)) return undefined;
   const ports = [
@@ -119,7 +116,6 @@ function readWithoutPods(
   const isDataStore =
     product !== undefined || /db|database|sql|postgres|mongo|redis|cache|kafka|rabbit|elastic/.test(resource.name);
   return {
-    caption: textAt(endpoints, "kind") ?? "ExternalName",
     ...(isDataStore ? definedFields({ product }) : { kind: "external-api" }),
   };
 }

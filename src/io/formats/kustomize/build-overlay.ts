@@ -111,7 +111,7 @@ function toMapping({ at }: YamlNode, values: Readonly<Record<string, OptionalNod
 function generate(kind: "ConfigMap" | "Secret", entry: YamlNode, { files, resources, skip }: Build): void {
   const fields = new Map<string, YamlNode>();
   const read = (reference: YamlNode, item = reference): string => {
-    // The whole file can be one secret, so it stays out of the source view.
+    // The file is a value, not a manifest, so the import doesn't list it.
     const text = files.find(reference, true)?.text;
     if (text === undefined) skip(`The ${kind} source ${fileNameOf(item)}`, isMissing, reference);
     files.budget.spend(1, text?.length ?? 0, reference.at);

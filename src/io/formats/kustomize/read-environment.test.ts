@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import type { ReadOptions, SourceFile } from "#src/io/import/graph-reader.ts";
-import { redactSource } from "#src/io/import/redact-source.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import * as manifests from "#tests/support/io/manifests.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
@@ -57,8 +56,7 @@ test("imports production instead of Compose, with real locations and no secrets"
   expect(design.nodes.get("prod-api")?.from).toBe("base/api.yaml#shop/prod-api");
   const calls = [...design.edges.values()].filter(({ source }) => source === "prod-api");
   expect(calls.map(({ target }) => target).sort()).toEqual(["prod-cache", "prod-db"]);
-  const shown = imported?.source.files.map(({ text, path }) => redactSource(text, path));
-  expect(JSON.stringify([shown, imported?.source.graph])).not.toContain("hunter2");
+  expect(JSON.stringify([imported?.preview, imported?.source.graph])).not.toContain("hunter2");
   const replicas = read(shop).nodes.flatMap((node) => nodeAt(node, "spec", "replicas") ?? []);
   expect(replicas).toMatchObject([{ at: { file: "overlays/production/kustomization.yaml", line: 7 } }]);
 });
@@ -215,5 +213,7 @@ test.each([
   const current = importNamed("z", "z", importNamed("abcd", "abcd").design).design;
   const { design, imported } = importNamed(present, listed, current, isFromFolder);
   expect([...design.nodes.values()].flatMap((node) => (node.imported ? node.id : [])).join("")).toBe(kept);
-  expect(imported?.preview.changes?.map(({ isOn, nodeId }) => (isOn ? "" : nodeId)).join("")).toBe(offered);
+  expect(imported?.preview.changes?.map(({ isOn, id }) => (isOn ? "" : id.replace("remove:", ""))).join("")).toBe(
+    offered,
+  );
 });

@@ -108,7 +108,6 @@ export function buildGraph(references: References): ImportedGraph {
       kind,
       hints: unique([kind !== "cache" && sizes.hosting ? hints : [], product, engine, hints].flat()).filter(Boolean),
       ...(isScheduled && { schedule: { text: read.text("schedule_expression schedule") ?? "", isPaused } }),
-      caption: sizes.instanceClass ?? resource.type,
       sizes: { ...program.sizes, ...sizes },
       ...(Object.keys(settings).length > 0 && { settings }),
       ...definedFields({ parent, skipped, guess: resource.guess, kindGuess: program.kindGuess, at: resource.at }),

@@ -53,7 +53,7 @@ export function graphFromSpans(spans: readonly Span[]): ImportedGraph {
 }
 
 function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedComponent {
-  const { component, entries, outgoing, samples } = tally;
+  const { component, entries, outgoing } = tally;
   const { key, name, peer, at } = component;
   const type =
     peer === null
@@ -65,7 +65,6 @@ function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedCo
     key,
     name,
     ...type,
-    caption: formatCountOf(samples, "request"),
     ...definedFields({ measured, at }),
   };
 }

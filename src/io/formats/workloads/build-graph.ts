@@ -7,7 +7,6 @@ import { findCallSettings } from "./find-call-settings.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
 import { guessBackends, guessCalls, guessConsumers, guessTargets } from "./guess-calls.ts";
-import { parseImageName } from "./image-name.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
 import { type LimitedMember, readLimits } from "./read-limits.ts";
@@ -91,7 +90,7 @@ function toComponent(
   entryPoint: string | undefined,
 ): ImportedComponent {
   const { workload, kind, hints, guess, skipped } = member;
-  const { key, name, at, parent, image } = workload;
+  const { key, name, at, parent } = workload;
   return {
     key,
     name,
@@ -105,7 +104,6 @@ function toComponent(
       parent,
       guess,
       skipped,
-      caption: workload.caption ?? (image === undefined ? undefined : parseImageName(image).caption || undefined),
       entryPoint,
       schedule: workload.schedule,
       isInternal: workload.isInternal,

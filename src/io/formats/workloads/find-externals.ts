@@ -76,13 +76,13 @@ const maxProviders = 3;
 /** Adds the components that the workloads call but the files don't define, and returns them. */
 export function findExternals(members: readonly Member[], unresolved: readonly UnresolvedAddress[]): Member[] {
   const externals = new Map<string, Member>();
-  const add = (caller: Member, name: string, { name: caption, at }: Variable, details: Partial<Member>): void => {
+  const add = (caller: Member, name: string, { at }: Variable, details: Partial<Member>): void => {
     const hints = [details.product ?? []].flat();
     const key = `external.${name}`;
     // One more than the limit is enough for the import to be refused.
     if (!externals.has(key) && externals.size <= limits.nodes) {
       const { kind } = resolveKind({ key, name, hints, fallbackKind: "service" });
-      const workload = { key, name, at, caption, ...emptySettings() };
+      const workload = { key, name, at, ...emptySettings() };
       const links = { calls: new Map(), callers: new Set<Member>() };
       externals.set(key, { workload, kind, tier: tierOfKind(kind), hints, ...links, ...details });
     }

@@ -5,7 +5,6 @@ export interface ImageName {
   readonly name: string;
   /** The name with its owner, such as "mssql/server". */
   readonly path: string;
-  readonly caption: string;
 }
 
 export function parseImageName(image: string): ImageName {
@@ -13,9 +12,9 @@ export function parseImageName(image: string): ImageName {
     .slice(0, 300)
     .replace(/@sha\d+:.*/, "")
     .split("/");
-  const [name = "", tag = ""] = (segments.at(-1) ?? "").toLowerCase().split(":");
+  const [name = ""] = (segments.at(-1) ?? "").toLowerCase().split(":");
   const owner = segments.at(-2)?.toLowerCase() ?? "";
-  return { name, path: `${owner}/${name}`, caption: tag === "" || tag === "latest" ? name : `${name}:${tag}` };
+  return { name, path: `${owner}/${name}` };
 }
 
 /** Images whose names differ from their product's name in the name table. The patterns match `ImageName.path`. */

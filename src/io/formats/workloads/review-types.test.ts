@@ -9,7 +9,7 @@ import { readGraph } from "../compose/read-graph.ts";
 const read = (...lines: readonly string[]) => readDeployment(readGraph, `services:\n  ${lines.join("\n  ")}\n`);
 const build = (...lines: readonly string[]) => importGraph(read(...lines).graph, { ratePerSecond: 500 });
 const guessedTypes = ({ preview }: BuiltImport) =>
-  preview.guessed.flatMap(({ id, nodeId }) => (id.startsWith("type:") ? [nodeId] : []));
+  preview.guessed.flatMap(({ id }) => (id.startsWith("type:") ? [id.slice("type:".length)] : []));
 const db = "db: {image: postgres}";
 
 describe("commands", () => {

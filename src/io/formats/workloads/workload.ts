@@ -51,7 +51,6 @@ export interface Workload {
   readonly kind?: string;
   /** A name from the name table, for a resource that has no image. */
   readonly product?: string;
-  readonly caption?: string;
   readonly command: readonly SourceText[];
   readonly variables: readonly Variable[];
   /** True if more variables come from a ConfigMap or Secret that wasn't provided. */
