@@ -28,24 +28,21 @@ export function describeJourneyImpact(design: Design, journey: JourneyConsequenc
   const name = journeyName(design, journey.id);
   const { failedPerSecond, offeredPerSecond, verdict } = journey;
   const fail = journey.stalls ? "fail or stall" : "fail";
-  if (verdict === "lost") return `${name} is down (${formatRateOf(failedPerSecond)} ${fail})`;
-  const failing =
-    failedPerSecond > minErrorRate * offeredPerSecond
-      ? [
-          `${formatPercent(failedPerSecond / offeredPerSecond)} of ${name} requests ${fail} (${formatRateOf(failedPerSecond)})`,
-        ]
-      : [];
+  const rate = formatRateOf(failedPerSecond);
+  if (verdict === "lost") return `${name} is down (${rate} ${fail})`;
   // If successful requests have a bounded latency, a percentile is missing only because failures count as too slow.
   const missedByErrors = journey.missedTargets.filter(
     ({ actualMs }) => actualMs === null && journey.p99AfterMs !== null,
   );
   const percentiles = joinWithAnd(missedByErrors.map(({ percentile }) => `p${percentile}`));
-  const errors =
-    missedByErrors.length === 0
-      ? failing
-      : [
-          `${name} misses its ${percentiles} latency ${missedByErrors.length === 1 ? "SLO" : "SLOs"} because ${formatPercent(failedPerSecond / offeredPerSecond)} of requests ${fail} (${formatRateOf(failedPerSecond)})`,
-        ];
+  const percent = formatPercent(failedPerSecond / offeredPerSecond);
+  const errors = percentiles
+    ? [
+        `${name} misses its ${percentiles} latency ${missedByErrors.length === 1 ? "SLO" : "SLOs"} because ${percent} of requests ${fail} (${rate})`,
+      ]
+    : failedPerSecond > minErrorRate * offeredPerSecond
+      ? [`${percent} of ${name} requests ${fail} (${rate})`]
+      : [];
   const slow = journey.missedTargets
     .filter((target) => !missedByErrors.includes(target))
     .map(

@@ -4,8 +4,10 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { ZoneLoss } from "#src/core/compile/resolve/zone-losses.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -21,7 +23,7 @@ import { formatLatency, formatLatencyChange } from "#src/core/util/precision.ts"
 import type { RemovalResult } from "./assess-removal.ts";
 import { describeJourneyImpact, describeStall, describeTransition, hasStalls } from "./describe-journey-impact.ts";
 import type { Outage } from "./outage.ts";
-import type { Consequence, DataLoss, Verdict } from "./outage-impact-types.ts";
+import type { Consequence, DataLoss, LoadedNode, Verdict } from "./outage-impact-types.ts";
 import type { Bypass } from "./remove-node.ts";
 import type { WhatIf } from "./what-if.ts";
 
@@ -62,15 +64,13 @@ export function conclusiveRemovals({ spared: removals }: WhatIf): readonly Remov
 
 /** Formats the headline, such as "2 single points of failure," including the number of skipped outages. */
 export function formatWhatIfHeadline(whatIf: WhatIf): string {
-  const { leftOut } = whatIf;
+  const { leftOut, overBudget, singlePoints, managedServices } = whatIf;
   const summary = formatSpofSummary(whatIf);
-  if (whatIf.overBudget !== undefined) {
-    const skipped = `${formatCount(leftOut + whatIf.overBudget)} of the outages`;
-    const known = whatIf.singlePoints.length > whatIf.managedServices.length ? `${summary}. Incomplete` : "Incomplete";
-    return `${known}: the analysis reached its work limit and skipped ${skipped}`;
+  if (overBudget !== undefined) {
+    const known = singlePoints.length > managedServices.length ? `${summary}. ` : "";
+    return `${known}Incomplete: the analysis reached its work limit and skipped ${formatCount(leftOut + overBudget)} of the outages`;
   }
-  if (leftOut === 0) return summary;
-  return `${summary} (${formatCount(leftOut)} lower-traffic ${leftOut === 1 ? "outage" : "outages"} not analyzed)`;
+  return leftOut === 0 ? summary : `${summary} (${formatQuantity(leftOut, "lower-traffic outage")} not analyzed)`;
 }
 
 function formatSpofSummary(whatIf: WhatIf): string {
@@ -125,7 +125,6 @@ export function formatOutageErrors(consequence: Consequence): readonly string[] 
 
 /** Describes an outage's impact as a list of sentences, most severe first. */
 export function describeConsequence(design: Design, consequence: Consequence): readonly string[] {
-  const recovery = describeRecoveryTime(design, consequence);
   return [
     ...describeUserImpact(design, consequence),
     ...describeZoneLosses(design, consequence),
@@ -134,23 +133,19 @@ export function describeConsequence(design: Design, consequence: Consequence): r
     ...describeStall(design, consequence),
     ...describeBacklogs(design, consequence),
     ...consequence.dataLosses.map((loss) => describeDataLoss(design, loss)),
-    ...(recovery === null ? [] : [recovery]),
+    ...describeRecoveryTime(design, consequence),
     ...describeRecoveryDelay(design, consequence),
   ];
 }
 
 /** Describes the impact on user requests, worst journey first. */
 export function describeUserImpact(design: Design, consequence: Consequence): readonly string[] {
-  const { journeys, interruption, slowest } = consequence;
+  const { journeys, interruption } = consequence;
   const lines = journeys.map((journey) => `${sentenceCase(describeJourneyImpact(design, journey))}.`);
   lines.push(...describeTransition(design, consequence));
   if (journeys.length === 0 && interruption === null) {
-    const latencyNote =
-      slowest === null || !isNoticeable(slowest)
-        ? ""
-        : ` The p99 latency of ${journeyName(design, slowest.journey)} goes from ${formatLatencyChange(slowest.beforeMs, slowest.afterMs, design.journeys.get(slowest.journey)?.latencyTargets).join(" to ")}.`;
     const when = ["instance", "zone"].includes(consequence.loss.scope) ? " after the failure is detected" : "";
-    lines.push(`No requests fail${when}, and no latency SLO is newly missed.${latencyNote}`);
+    lines.push(`No requests fail${when}, and no latency SLO is newly missed.${describeSlowest(design, consequence)}`);
   }
   return lines;
 }
@@ -172,33 +167,35 @@ export function isListedAsDown(design: Design, { node, isStopped, failed, instan
 }
 
 export function describeFallbacks(design: Design, { fallbacks, goneWithout, dropped }: Consequence): readonly string[] {
+  const describe = (calls: Consequence["fallbacks"], sentence: (name: string, rate: string) => string) =>
+    calls.map(({ node, callsPerSecond }) => sentence(nodeName(design, node), formatRateOf(callsPerSecond)));
   return [
-    ...fallbacks.map(
-      ({ node, callsPerSecond }) =>
-        `${nodeName(design, node)} receives ${formatRateOf(callsPerSecond)} of extra fallback traffic.`,
-    ),
-    ...dropped.map(
-      ({ node, callsPerSecond }) =>
-        `Async calls to ${nodeName(design, node)} are lost (${formatRateOf(callsPerSecond)}).`,
-    ),
-    ...goneWithout.map(
-      ({ node, callsPerSecond }) =>
-        `Callers continue without a response from ${nodeName(design, node)} (${formatRateOf(callsPerSecond)}).`,
-    ),
+    ...describe(fallbacks, (name, rate) => `${name} receives ${rate} of extra fallback traffic.`),
+    ...describe(dropped, (name, rate) => `Async calls to ${name} are lost (${rate}).`),
+    ...describe(goneWithout, (name, rate) => `Callers continue without a response from ${name} (${rate}).`),
   ];
 }
 
-/** Whether the p99 latency changes by more than 1%. */
-function isNoticeable({ beforeMs, afterMs }: NonNullable<Consequence["slowest"]>): boolean {
-  return beforeMs === null || afterMs === null || Math.abs(afterMs / beforeMs - 1) > 0.01;
+type WithSlowest = Pick<Consequence, "slowest">;
+
+/** Returns the journey's name, and its p99 latency before and after. Null unless it changes by more than 1%. */
+function p99ChangeOf(design: Design, { slowest }: WithSlowest): readonly string[] | null {
+  if (slowest === null) return null;
+  const { journey, beforeMs, afterMs } = slowest;
+  if (beforeMs !== null && afterMs !== null && Math.abs(afterMs / beforeMs - 1) <= 0.01) return null;
+  const targets = design.journeys.get(journey)?.latencyTargets;
+  return [journeyName(design, journey), ...formatLatencyChange(beforeMs, afterMs, targets)];
+}
+
+function describeSlowest(design: Design, result: WithSlowest): string {
+  const [name, before, after] = p99ChangeOf(design, result) ?? [];
+  return name === undefined ? "" : ` The p99 latency of ${name} goes from ${before} to ${after}.`;
 }
 
 /** Formats the largest noticeable p99 change for a table cell, and then its journey if the design has several. */
-export function formatSlowestP99(design: Design, { slowest }: Pick<Consequence, "slowest">): readonly string[] {
-  if (slowest === null || !isNoticeable(slowest)) return [];
-  const { journey, beforeMs, afterMs } = slowest;
-  const change = formatLatencyChange(beforeMs, afterMs, design.journeys.get(journey)?.latencyTargets).join(" → ");
-  return design.journeys.size > 1 ? [change, journeyName(design, journey)] : [change];
+export function formatSlowestP99(design: Design, result: WithSlowest): readonly string[] {
+  const [name, before, after] = p99ChangeOf(design, result) ?? [];
+  return name === undefined ? [] : [`${before} → ${after}`, ...(design.journeys.size > 1 ? [name] : [])];
 }
 
 /** Formats a list of names and truncates a long one: "A, B, C, and 2 more." */
@@ -207,63 +204,78 @@ export function formatShortList(names: readonly string[]): string {
   return more <= 1 ? joinWithAnd(names) : `${names.slice(0, 3).join(", ")}, and ${formatCount(more)} more`;
 }
 
+export function listNodes(design: Design, items: readonly { readonly node: string }[]): string {
+  return formatShortList(items.map(({ node }) => nodeName(design, node)));
+}
+
+function listUtilizations(design: Design, items: RemovalResult["overloaded"]): string {
+  return formatShortList(
+    items.map(({ node, utilization }) => `${nodeName(design, node)} (${formatUtilization(utilization)})`),
+  );
+}
+
 export function sentenceCase(text: string): string {
   // Percentile names such as p99 stay lowercase.
-  if (/^p\d/.test(text)) return text;
-  return capitalize(text);
+  return /^p\d/.test(text) ? text : capitalize(text);
 }
 
 /** The next bottleneck is mentioned only above this utilization. */
 const minBottleneckUtilization = 0.5;
 
-export function describeLoadImpact(
-  design: Design,
-  { saturated, fullestNext, moreLoaded }: Consequence,
-): readonly string[] {
+export function describeLoadImpact(design: Design, consequence: Consequence): readonly string[] {
+  const { saturated, fullestNext } = consequence;
   const lines: string[] = [];
-  const first = saturated.filter(({ round, blockedBy }) => round === 1 && blockedBy === undefined);
-  if (first.length > 0) {
-    const labels = first.map(
-      ({ node, utilization }) => `${nodeName(design, node)} (${formatUtilization(utilization)})`,
-    );
-    lines.push(`${formatShortList(labels)} ${labels.length === 1 ? "is" : "are"} overloaded.`);
-  }
-  for (const cause of new Set(saturated.flatMap(({ blockedBy }) => blockedBy ?? []))) {
-    const names = saturated.filter(({ blockedBy }) => blockedBy === cause).map(({ node }) => nodeName(design, node));
-    lines.push(`${formatShortList(names)} ${names.length === 1 ? "is" : "are"} blocked by ${nodeName(design, cause)}.`);
-  }
-  const autoSized = saturated.filter(({ node: id }) => {
-    const node = design.nodes.get(id);
-    const kind = catalog.get(node?.kind ?? "");
+  const direct = saturated.filter(({ round, blockedBy }) => round === 1 && blockedBy === undefined);
+  if (direct.length > 0)
+    lines.push(`${listUtilizations(design, direct)} ${direct.length === 1 ? "is" : "are"} overloaded.`);
+  for (const [cause, blocked] of groupBy(saturated, ({ blockedBy }) => blockedBy))
+    if (cause !== undefined)
+      lines.push(
+        `${listNodes(design, blocked)} ${blocked.length === 1 ? "is" : "are"} blocked by ${nodeName(design, cause)}.`,
+      );
+  const hasAutoCount = saturated.some(({ node: id }) => {
+    const [node, kind] = [design.nodes.get(id), kindOfNode(design, catalog, id)];
     return node && kind && isAutoSized(node, kind);
   });
-  if (autoSized.length > 0)
+  if (hasAutoCount)
     lines.push(`Assumes no scaling. Auto-sized counts would follow after ${formatDurationMs(assumedScalingMs)}.`);
-  const dropped = saturated.filter(({ isDropped }) => isDropped).map(({ node }) => nodeName(design, node));
-  const later = saturated.filter(({ round }) => round > 1).map(({ node }) => nodeName(design, node));
+  const dropped = saturated.filter(({ isDropped }) => isDropped);
+  const later = saturated.filter(({ round }) => round > 1);
   if (dropped.length > 0) {
-    const next = later.length === 0 ? ", which absorb it" : `, which overloads ${joinWithAnd(later)}`;
-    lines.push(`Health checks then fail for ${joinWithAnd(dropped)}, and traffic shifts to the other targets${next}.`);
+    const effect = later.length === 0 ? "absorb it" : `overloads ${listNodes(design, later)}`;
+    lines.push(
+      `Health checks then fail for ${listNodes(design, dropped)}, and traffic shifts to the other targets, which ${effect}.`,
+    );
   }
-  const [mostLoaded] = moreLoaded.filter(({ node }) => !saturated.some((saturatedNode) => saturatedNode.node === node));
+  const mostLoaded = mostLoadedOf(consequence);
   if (mostLoaded !== undefined) {
-    const rate =
-      mostLoaded.arrivalsAfter > mostLoaded.arrivalsBefore * 1.001
-        ? ` as its traffic grows from ${formatRate(mostLoaded.arrivalsBefore)} to ${formatRate(mostLoaded.arrivalsAfter)}`
-        : "";
-    lines.push(
-      `The utilization of ${nodeName(design, mostLoaded.node)} rises from ${formatUtilization(mostLoaded.utilizationBefore)} to ${formatUtilization(mostLoaded.utilizationAfter)}${rate}.`,
-    );
+    const { arrivalsBefore: before, arrivalsAfter: after } = mostLoaded;
+    const cause =
+      after > before * 1.001 ? ` as its traffic grows from ${formatRate(before)} to ${formatRate(after)}` : "";
+    lines.push(`The ${describeUtilizationRise(design, mostLoaded)}${cause}.`);
   }
-  if (
-    fullestNext !== null &&
-    fullestNext.node !== mostLoaded?.node &&
-    fullestNext.utilization > minBottleneckUtilization
-  )
-    lines.push(
-      `The next bottleneck is ${nodeName(design, fullestNext.node)}, at ${formatUtilization(fullestNext.utilization)} utilization.`,
-    );
+  if (fullestNext && fullestNext.node !== mostLoaded?.node && fullestNext.utilization > minBottleneckUtilization)
+    lines.push(`The next bottleneck is ${describeBusiest(design, fullestNext)}.`);
   return lines;
+}
+
+/** Returns the component whose utilization rises most without saturating. */
+export function mostLoadedOf({ moreLoaded, saturated }: Consequence): LoadedNode | undefined {
+  return moreLoaded.find(({ node }) => !saturated.some((other) => other.node === node));
+}
+
+export function describeUtilizationRise(
+  design: Design,
+  { node, utilizationBefore, utilizationAfter }: LoadedNode,
+): string {
+  return `utilization of ${nodeName(design, node)} rises from ${formatUtilization(utilizationBefore)} to ${formatUtilization(utilizationAfter)}`;
+}
+
+export function describeBusiest(
+  design: Design,
+  { node, utilization }: NonNullable<Consequence["fullestNext"]>,
+): string {
+  return `${nodeName(design, node)}, at ${formatUtilization(utilization)} utilization`;
 }
 
 export function describeBacklogs(design: Design, { backlogs, loss, aftermath }: Consequence): readonly string[] {
@@ -293,11 +305,7 @@ export function describeDataLoss(
   { node, through, windowMs, writes, meetsRecoveryPoint }: DataLoss,
 ): string {
   const name = nodeName(design, node);
-  const objectiveMs = design.requirements.recoveryPointObjectiveMs;
-  const objectiveClause =
-    meetsRecoveryPoint === null
-      ? ""
-      : `, ${meetsRecoveryPoint ? "within" : "exceeding"} the ${formatDurationMs(objectiveMs ?? 0)} RPO`;
+  const objectiveClause = formatObjective(meetsRecoveryPoint, design.requirements.recoveryPointObjectiveMs, "RPO");
   const writeState = through === "write-behind" ? "unflushed" : "unreplicated";
   if (windowMs === null) return `${name} loses an unbounded number of ${writeState} writes${objectiveClause}.`;
   const total =
@@ -307,11 +315,17 @@ export function describeDataLoss(
   return `${name} loses the last ${formatDurationMs(windowMs)} of ${writeState} writes${total}${objectiveClause}.`;
 }
 
-/** Returns a clause that compares the recovery time with the RTO. Empty if there's no RTO or no journey goes down. */
-export function formatRtoClause(design: Design, { meetsRecoveryTime }: Consequence): string {
-  if (meetsRecoveryTime === null) return "";
-  const allowed = formatDurationMs(design.requirements.recoveryTimeObjectiveMs ?? 0);
-  return `, ${meetsRecoveryTime ? "within" : "exceeding"} the ${allowed} RTO`;
+function formatObjective(isMet: boolean | null, objectiveMs: number | undefined, name: "RPO" | "RTO"): string {
+  return isMet === null ? "" : `, ${isMet ? "within" : "exceeding"} the ${formatDurationMs(objectiveMs)} ${name}`;
+}
+
+/** Returns a clause that compares a time with the RTO. Empty unless there's an RTO and that time is the whole recovery. */
+export function formatRtoClause(design: Design, { recoveryMs, meetsRecoveryTime }: Consequence, ms: number): string {
+  return formatObjective(
+    ms === recoveryMs ? meetsRecoveryTime : null,
+    design.requirements.recoveryTimeObjectiveMs,
+    "RTO",
+  );
 }
 
 export function describeRecoveryDelay(design: Design, consequence: Consequence): readonly string[] {
@@ -331,19 +345,20 @@ export function describeRecoveryDelay(design: Design, consequence: Consequence):
       : `${name} then takes ${lasts} to process its queued ${aftermath.by ?? "requests"}`;
   return recoveryMs === null
     ? [`${delayText}.`]
-    : [`${delayText}. Full recovery takes ${formatDurationMs(recoveryMs)}${formatRtoClause(design, consequence)}.`];
+    : [
+        `${delayText}. Full recovery takes ${formatDurationMs(recoveryMs)}${formatRtoClause(design, consequence, recoveryMs)}.`,
+      ];
 }
 
-function describeRecoveryTime(design: Design, consequence: Consequence): string | null {
-  const { loss, journeys, recoveryMs, aftermath } = consequence;
-  const objectiveClause = aftermath === null ? formatRtoClause(design, consequence) : "";
-  if (journeys.length > 0 && loss.repairMs !== null) {
-    const isObjective = recoveryMs === loss.repairMs;
-    return `The repair takes ${formatDurationMs(loss.repairMs)} on average${isObjective ? objectiveClause : ""}.`;
-  }
-  return recoveryMs === null || objectiveClause === ""
-    ? null
-    : `Recovery takes ${formatDurationMs(recoveryMs)}${objectiveClause}.`;
+function describeRecoveryTime(design: Design, consequence: Consequence): readonly string[] {
+  const { loss, journeys, recoveryMs, aftermath, meetsRecoveryTime } = consequence;
+  if (journeys.length > 0 && loss.repairMs !== null)
+    return [
+      `The repair takes ${formatDurationMs(loss.repairMs)} on average${formatRtoClause(design, consequence, loss.repairMs)}.`,
+    ];
+  return recoveryMs === null || aftermath !== null || meetsRecoveryTime === null
+    ? []
+    : [`Recovery takes ${formatDurationMs(recoveryMs)}${formatRtoClause(design, consequence, recoveryMs)}.`];
 }
 
 /** Explanations for a node that can be removed, keyed by how its callers adapt. */
@@ -355,26 +370,15 @@ const removalExplanations: Readonly<Record<Bypass, string>> = {
 };
 
 export function describeRemoval(design: Design, removal: RemovalResult): string {
-  const { bypass, isSpared, overloaded, missedTargets, endedJourneys, slowest } = removal;
+  const { bypass, isSpared, overloaded, missedTargets, endedJourneys } = removal;
   if (bypass === null) return "No: it distributes requests across multiple components.";
   if (removal.isOnlyHandler === true) return "No: no other component serves its requests.";
   if (removal.neededBy !== undefined)
     return `Only if ${formatShortList(nodeNames(design, removal.neededBy))} can work without it, because no origin has that data. Other callers can use their origin without missing an SLO.`;
   if (endedJourneys.length > 0)
     return `No: ${formatShortList(endedJourneys.map((id) => journeyName(design, id)))} ${endedJourneys.length === 1 ? "starts" : "start"} there.`;
-  if (isSpared) {
-    const latency =
-      slowest === null || !isNoticeable(slowest)
-        ? ""
-        : `. The p99 latency of ${journeyName(design, slowest.journey)} goes from ${formatLatencyChange(slowest.beforeMs, slowest.afterMs, design.journeys.get(slowest.journey)?.latencyTargets).join(" to ")}`;
-    return `${removalExplanations[bypass]}${latency}.`;
-  }
-  if (overloaded.length > 0) {
-    const labels = overloaded.map(
-      ({ node, utilization }) => `${nodeName(design, node)} (${formatUtilization(utilization)})`,
-    );
-    return `No: ${formatShortList(labels)} would be overloaded.`;
-  }
+  if (isSpared) return `${removalExplanations[bypass]}.${describeSlowest(design, removal)}`;
+  if (overloaded.length > 0) return `No: ${listUtilizations(design, overloaded)} would be overloaded.`;
   const missed = missedTargets.map((target) =>
     target.of === "latency"
       ? `the p${target.percentile} latency of ${journeyName(design, target.journey)} would ${target.actualMs === null ? "miss its SLO because too many requests would fail" : `be ${formatLatency(target.actualMs, [target])} (SLO: ${formatDurationMs(target.ms)})`}`

@@ -1,11 +1,10 @@
-import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatShortList } from "../format-what-if.ts";
-import { callersOf, type OutageFacts, settingsOf } from "./outage-facts.ts";
+import { describeUtilizationRise, listNodes, mostLoadedOf } from "../format-what-if.ts";
+import { isFromBroker, listCallers, type OutageFacts } from "./outage-facts.ts";
 
 export function describeDetection(facts: OutageFacts): string {
   return [
@@ -15,52 +14,38 @@ export function describeDetection(facts: OutageFacts): string {
   ].join(" ");
 }
 
-/** The mechanism that detects an outage, and its worst-case detection time. */
-export interface FailureDetector {
-  readonly by: "copies" | "health-checks";
-  readonly names: readonly string[];
-  readonly withinMs: number;
-  /** False if the detection time is a default. */
-  readonly isConfigured: boolean;
+interface FailureDetector {
+  /** The subject of a sentence, such as "Health checks from Gateway." */
+  readonly subject: string;
+  /** The worst-case detection time, such as "within 10 s." */
+  readonly when: string;
+  /** The setting whose default gives that time. Null if the user set it. */
+  readonly assumed: string | null;
 }
 
-export function findDetector({ failover, calls, catalog, name, node }: OutageFacts): FailureDetector | null {
+export function findDetector(facts: OutageFacts): FailureDetector | null {
+  const { failover, calls, name, node } = facts;
+  const formatWhen = (ms: number): string => (ms === 0 ? "immediately" : `within ${formatDurationMs(ms)}`);
   if (failover !== null) {
-    const isConfigured = node.settings?.["failureDetectionMs"] !== undefined;
-    return { by: "copies", names: [name], withinMs: failover.detectionMs, isConfigured };
+    const assumed = node.settings?.["failureDetectionMs"] === undefined ? "failure detection time" : null;
+    return { subject: `The replicas of ${name}`, when: formatWhen(failover.detectionMs), assumed };
   }
-  const times = new Map<string, number>();
-  let isConfigured = true;
-  for (const { from, edge } of calls) {
-    const kind = catalog.get(from.kind);
-    const ms = kind?.detectionMs(withEdgeHealthCheck(kind, settingsOf(from), edge)) ?? null;
-    if (ms === null) continue;
-    times.set(from.name ?? from.id, ms);
-    const settings = { ...from.settings, ...edge.settings };
-    isConfigured &&= (settings["healthCheckIntervalMs"] ?? settings["sessionTimeoutMs"]) !== undefined;
-  }
-  return times.size === 0
-    ? null
-    : { by: "health-checks", names: [...times.keys()], withinMs: Math.max(...times.values()), isConfigured };
+  const checks = calls.filter(({ detectionMs }) => detectionMs !== null);
+  if (checks.length === 0) return null;
+  return {
+    subject: `Health checks from ${listCallers(facts, (call) => checks.includes(call))}`,
+    when: formatWhen(Math.max(...checks.map(({ detectionMs }) => Number(detectionMs)))),
+    assumed: checks.every(({ isDetectionSet }) => isDetectionSet) ? null : "health check interval",
+  };
 }
 
 function describeDetector(facts: OutageFacts): string {
   const detector = findDetector(facts);
-  if (detector !== null) {
-    const when = detector.withinMs === 0 ? "immediately" : `within ${formatDurationMs(detector.withinMs)}`;
-    return detector.by === "copies"
-      ? `The replicas of ${facts.name} detect the failure ${when}.`
-      : `Health checks from ${formatShortList(detector.names)} detect the failure ${when}.`;
-  }
-  const brokers = callersOf(facts, "broker");
-  const callers = callersOf(facts).filter((name) => !brokers.includes(name));
-  const unchecked = "It has no health check";
-  if (facts.consequence.verdict === "fine") return `${unchecked}.`;
-  if (callers.length > 0)
-    return `${unchecked}, so ${formatShortList(callers)} can detect the failure only through failed calls.`;
-  return brokers.length > 0
-    ? `${unchecked}, so the first symptom is a backlog in ${formatShortList(brokers)}.`
-    : `${unchecked}.`;
+  if (detector !== null) return `${detector.subject} detect the failure ${detector.when}.`;
+  if (facts.consequence.verdict === "fine" || facts.calls.length === 0) return "It has no health check.";
+  return facts.calls.every(isFromBroker)
+    ? `It has no health check, so the first symptom is a backlog in ${listCallers(facts, isFromBroker)}.`
+    : `It has no health check, so ${listCallers(facts, (call) => !isFromBroker(call))} can detect the failure only through failed calls.`;
 }
 
 /** Error rate increase for the suggested alert. If half of the outage's increase is lower, that's used instead. */
@@ -69,7 +54,7 @@ const defaultAlertRate = 0.01;
 const minMeasurableRate = 1e-6;
 
 function describeAlert({ consequence, design, report, name }: OutageFacts): string {
-  const { journeys, interruption, backlogs, fallbacks, moreLoaded, saturated } = consequence;
+  const { journeys, interruption, backlogs, fallbacks, goneWithout, dropped } = consequence;
   const worst = maxBy(
     [...journeys, ...(interruption?.journeys ?? [])].filter(({ failedPerSecond }) => failedPerSecond > 0),
     (item) => item.failedPerSecond / item.offeredPerSecond,
@@ -81,9 +66,9 @@ function describeAlert({ consequence, design, report, name }: OutageFacts): stri
     const threshold = baselineRate + Math.min(defaultAlertRate, increase / 2);
     return `Alert if the ${journeyName(design, worst.id)} error rate exceeds ${formatPercent(threshold, { digits: 2 })}. It's ${formatPercent(baselineRate)} normally and ${formatPercent(Math.min(1, baselineRate + increase))} during the outage.`;
   }
-  const missed = journeys.flatMap(({ id, missedTargets }) => missedTargets.map((target) => ({ id, ...target })))[0];
-  if (missed !== undefined)
-    return `Alert if the p${missed.percentile} latency of ${journeyName(design, missed.id)} exceeds ${formatDurationMs(missed.ms)}.`;
+  for (const { id, missedTargets } of journeys)
+    for (const { percentile, ms } of missedTargets)
+      return `Alert if the p${percentile} latency of ${journeyName(design, id)} exceeds ${formatDurationMs(ms)}.`;
   if (backlogs.length > 0) {
     const rates = backlogs.map(
       ({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond, "messages")} for ${nodeName(design, node)}`,
@@ -96,12 +81,10 @@ function describeAlert({ consequence, design, report, name }: OutageFacts): stri
     );
     return `Alert on fallback traffic: ${joinWithAnd(rates)}.`;
   }
-  const skipped = [...consequence.goneWithout, ...consequence.dropped].map(({ node }) => nodeName(design, node));
-  if (skipped.length > 0) return `No requests fail, so alert on failed calls to ${joinWithAnd(skipped)}.`;
-  const [mostLoaded] = [...moreLoaded].filter(
-    ({ node }) => !saturated.some((saturatedNode) => saturatedNode.node === node),
-  );
+  const skipped = listNodes(design, [...goneWithout, ...dropped]);
+  if (skipped) return `No requests fail, so alert on failed calls to ${skipped}.`;
+  const mostLoaded = mostLoadedOf(consequence);
   return mostLoaded === undefined
     ? `Users aren't affected, so only the health status of ${name} shows the outage.`
-    : `Users aren't affected, but the utilization of ${nodeName(design, mostLoaded.node)} rises from ${formatUtilization(mostLoaded.utilizationBefore)} to ${formatUtilization(mostLoaded.utilizationAfter)}.`;
+    : `Users aren't affected, but the ${describeUtilizationRise(design, mostLoaded)}.`;
 }

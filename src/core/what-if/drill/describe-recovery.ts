@@ -7,12 +7,10 @@ import type { OutageFacts } from "./outage-facts.ts";
 export function describeRecovery(facts: OutageFacts): string {
   const { design, consequence } = facts;
   return [
-    ...describeFailoverTime(facts),
-    ...describeRepair(facts),
+    ...describeDowntime(facts),
     ...describeRecoveryDelay(design, consequence),
     ...describeBacklogs(design, consequence),
-    ...consequence.dataLosses.map((loss) => describeDataLoss(design, loss)),
-    ...describeBackupRestore(facts),
+    ...describeLostData(facts),
     ...describeCacheWarmUp(facts),
   ].join(" ");
 }
@@ -28,52 +26,43 @@ export function countFailedRequests({ failedPerSecond, loss: outage, interruptio
   };
 }
 
-/**
- * Compares the recovery time with the RTO. Empty if there's a recovery delay, whose description already makes that
- * comparison.
- */
-function rtoClause({ consequence, design }: OutageFacts): string {
-  return consequence.aftermath === null ? formatRtoClause(design, consequence) : "";
-}
-
-function describeFailoverTime(facts: OutageFacts): readonly string[] {
-  const { interruption, transition, journeys } = facts.consequence;
-  const failed = Math.round(countFailedRequests(facts.consequence).duringFailover);
-  if (interruption === null) return [];
-  const rtoText = journeys.length === 0 ? rtoClause(facts) : "";
-  const period = transition === undefined ? "During that time" : "Until both it and the health checks end";
-  return [
-    `Failover takes ${formatDurationMs(interruption.lastsMs)}${rtoText}.`,
-    ...(failed === 0 ? [] : [`${period}, ${formatCount(failed)} requests fail.`]),
-  ];
-}
-
-function describeRepair(facts: OutageFacts): readonly string[] {
-  const { consequence, node, extent, name, kind } = facts;
-  const { repairMs } = consequence.loss;
-  if (repairMs === null) return [`No repair time is set for ${name}.`];
-  const defaultNote = node.settings?.["mttrMinutes"] === undefined ? " (default MTTR)" : "";
-  const rtoText = consequence.recoveryMs === repairMs ? rtoClause(facts) : "";
+function describeDowntime({ design, consequence, node, extent, name, kind }: OutageFacts): readonly string[] {
+  const { interruption, transition, loss } = consequence;
+  const { duringFailover, untilRepair } = countFailedRequests(consequence);
+  const sentences: string[] = [];
+  if (interruption !== null) {
+    const { lastsMs } = interruption;
+    const period = transition === undefined ? "During that time" : "Until both it and the health checks end";
+    sentences.push(`Failover takes ${formatDurationMs(lastsMs)}${formatRtoClause(design, consequence, lastsMs)}.`);
+    if (duringFailover >= 0.5) sentences.push(`${period}, ${formatCount(Math.round(duringFailover))} requests fail.`);
+  }
+  if (loss.repairMs === null) return [...sentences, `No repair time is set for ${name}.`];
   const subject =
     extent === "instance" ? "The failed instance" : kind.isContainer ? `${name}, including its components,` : name;
-  const failed = Math.round(countFailedRequests(consequence).untilRepair);
-  return [
-    `${subject} recovers after ${formatDurationMs(repairMs)} on average${defaultNote}${rtoText}.`,
-    ...(failed === 0 ? [] : [`By then, ${formatCount(failed)} requests have failed.`]),
-  ];
+  const note = node.settings?.["mttrMinutes"] === undefined ? " (default MTTR)" : "";
+  sentences.push(
+    `${subject} recovers after ${formatDurationMs(loss.repairMs)} on average${note}${formatRtoClause(design, consequence, loss.repairMs)}.`,
+  );
+  if (untilRepair >= 0.5) sentences.push(`By then, ${formatCount(Math.round(untilRepair))} requests have failed.`);
+  return sentences;
 }
 
-/** Describes what backups can restore if a data store and all of its replicas fail. */
-export function describeBackupRestore({ report, node, extent, failover }: OutageFacts): readonly string[] {
-  const store = report.data.stores.find((candidate) => candidate.node === node.id);
-  const isAll = extent === "whole" && failover === null;
-  if (store?.allLost == null || !isAll) return [];
-  const { lossMs } = store.allLost;
-  return [
-    lossMs === null
-      ? "No backup is configured, so any lost data can't be restored."
-      : `If its data is also lost, a backup restores all but the last ${formatDurationMs(lossMs)} of writes.`,
-  ];
+export const noBackup = "No backup is configured, so any lost data can't be restored.";
+
+/** Describes the lost writes, and what backups can restore if a data store and all of its replicas fail. */
+export function describeLostData({
+  design,
+  consequence,
+  report,
+  node,
+  extent,
+  failover,
+}: OutageFacts): readonly string[] {
+  const sentences = consequence.dataLosses.map((loss) => describeDataLoss(design, loss));
+  const lossMs = report.data.stores.find((store) => store.node === node.id)?.allLost?.lossMs;
+  if (lossMs === undefined || extent === "instance" || failover !== null) return sentences;
+  const restored = `If its data is also lost, a backup restores all but the last ${formatDurationMs(lossMs)} of writes.`;
+  return [...sentences, lossMs === null ? noBackup : restored];
 }
 
 function describeCacheWarmUp({ metrics, extent }: OutageFacts): readonly string[] {

@@ -1,8 +1,7 @@
-import { nodeName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import { describeFallbacks, failsRequests, formatShortList } from "../format-what-if.ts";
-import { callersOf, isManagedService, type OutageFacts } from "./outage-facts.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { describeFallbacks, failsRequests, listNodes } from "../format-what-if.ts";
+import { listCallers, type OutageFacts } from "./outage-facts.ts";
 
 interface OutageResponse {
   /** Sentences that describe the system's automatic response, if any. */
@@ -14,21 +13,16 @@ interface OutageResponse {
 /** Lists the automatic and manual responses, most important first. */
 export function listResponses(facts: OutageFacts): OutageResponse {
   const { design, consequence, risks } = facts;
-  const automatic = [
-    ...describeFailover(facts),
-    ...(consequence.loss.zoneLosses?.some(({ isStopped }) => !isStopped)
-      ? ["The instances and standbys in the other zones receive its traffic."]
-      : []),
-    ...describeFallbacks(design, consequence),
-    ...describeTrafficShift(facts),
-    ...describeQueueing(facts),
-  ];
+  const failover = describeFailover(facts);
+  const automatic = [...failover];
+  if (consequence.loss.zoneLosses?.some(({ isStopped }) => !isStopped))
+    automatic.push("The instances and standbys in the other zones receive its traffic.");
+  automatic.push(...describeFallbacks(design, consequence), ...describeTrafficShift(facts));
+  if (consequence.backlogs.length > 0)
+    automatic.push(`Messages for ${listNodes(design, consequence.backlogs)} accumulate until it recovers.`);
   if (consequence.verdict === "fine") return { automatic, manual: [] };
   const fromRisks = unique(risks.map(({ response }) => response));
-  return {
-    automatic,
-    manual: fromRisks.length === 0 && describeFailover(facts).length === 0 ? [defaultResponse(facts)] : fromRisks,
-  };
+  return { automatic, manual: fromRisks.length + failover.length === 0 ? [defaultResponse(facts)] : fromRisks };
 }
 
 /** Describes the automatic and manual responses as one paragraph. */
@@ -43,11 +37,10 @@ export function describeResponse(facts: OutageFacts): string {
   ].join(" ");
 }
 
-function defaultResponse(facts: OutageFacts): string {
-  const { kind, extent, reliability } = facts;
-  if (facts.consequence.loss.zoneLosses !== undefined) return "Shed load, and start replacements in another zone.";
+function defaultResponse({ kind, extent, reliability, consequence, isManaged }: OutageFacts): string {
+  if (consequence.loss.zoneLosses !== undefined) return "Shed load, and start replacements in another zone.";
   if (kind.isContainer) return "Route users to another zone or region, if one is available.";
-  if (isManagedService(facts)) return "Contact the provider, disable the dependent features, and notify users.";
+  if (isManaged) return "Contact the provider, disable the dependent features, and notify users.";
   return extent === "whole" && reliability.units > 1
     ? "Roll back the last change, then restart the instances."
     : "Restart or replace it.";
@@ -86,42 +79,19 @@ export function describeFailover({
 function describeTrafficShift({ consequence, design, extent, failover }: OutageFacts): readonly string[] {
   const { moreLoaded, saturated, fallbacks, verdict } = consequence;
   if (extent === "instance" || failover !== null || verdict === "lost") return [];
-  const alreadyReported = new Set([...saturated, ...fallbacks].map(({ node }) => node));
   const absorbing = moreLoaded.filter(
-    ({ node, arrivalsBefore, arrivalsAfter }) => !alreadyReported.has(node) && arrivalsAfter > arrivalsBefore * 1.001,
-  );
-  if (absorbing.length === 0) return [];
-  const names = absorbing.map(
     ({ node, arrivalsBefore, arrivalsAfter }) =>
-      `${nodeName(design, node)} (from ${formatRate(arrivalsBefore)} to ${formatRate(arrivalsAfter)})`,
+      arrivalsAfter > arrivalsBefore * 1.001 && ![...saturated, ...fallbacks].some((other) => other.node === node),
   );
-  return [`Its traffic shifts to ${formatShortList(names)}.`];
-}
-
-function describeQueueing(facts: OutageFacts): readonly string[] {
-  const { backlogs } = facts.consequence;
-  if (backlogs.length === 0) return [];
-  const brokers = callersOf(facts, "broker");
-  const where = brokers.length === 0 ? "" : ` in ${formatShortList(brokers)}`;
-  const waiting = backlogs.map(
-    ({ node, growthPerSecond }) => `${formatRate(growthPerSecond)} for ${nodeName(facts.design, node)}`,
-  );
-  return [`Messages accumulate${where} until it recovers: ${formatShortList(waiting)}.`];
+  return absorbing.length === 0 ? [] : [`Its traffic shifts to ${listNodes(design, absorbing)}.`];
 }
 
 /** Describes the callers' timeouts for a total outage that affects users. */
-function describeTimeouts({ calls, consequence, extent }: OutageFacts): readonly string[] {
-  if (extent === "instance" || consequence.verdict === "fine") return [];
-  const timeouts = new Map<string, number>();
-  for (const { edge, from } of calls) {
-    const timeoutMs = edge.settings?.["timeoutMs"];
-    if (typeof timeoutMs === "number") timeouts.set(from.name ?? from.id, timeoutMs);
-  }
-  if (timeouts.size === 0) return [];
-  const longest = formatDurationMs(Math.max(...timeouts.values()));
+function describeTimeouts(facts: OutageFacts): readonly string[] {
+  const timeouts = unique(facts.calls.flatMap(({ timeoutMs }) => timeoutMs ?? []));
+  if (facts.extent === "instance" || facts.consequence.verdict === "fine" || timeouts.length === 0) return [];
+  const callers = listCallers(facts, ({ timeoutMs }) => timeoutMs !== null);
   return [
-    timeouts.size === 1
-      ? `Calls from ${formatShortList([...timeouts.keys()])} time out after ${longest}.`
-      : `Calls from ${formatShortList([...timeouts.keys()])} time out within ${longest}.`,
+    `Calls from ${callers} time out ${timeouts.length === 1 ? "after" : "within"} ${formatDurationMs(Math.max(...timeouts))}.`,
   ];
 }

@@ -1,9 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureAnswers, FailureExtent, FailureStep } from "#src/core/design/failure-answers.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
-import { formatOutageName, formatShortList, sentenceCase } from "../format-what-if.ts";
+import { formatCount, formatDurationMs, formatMoney } from "#src/core/util/format.ts";
+import { describeBusiest, formatOutageName, sentenceCase } from "../format-what-if.ts";
 import { isNodeOutage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 import { describeDetection } from "./describe-detection.ts";
@@ -11,14 +10,7 @@ import { describeFailure } from "./describe-failure.ts";
 import { describeImpact } from "./describe-impact.ts";
 import { describeRecovery } from "./describe-recovery.ts";
 import { describeResponse } from "./describe-response.ts";
-import {
-  callersOf,
-  type DrillContext,
-  extentOf,
-  isManagedService,
-  type OutageFacts,
-  outageFacts,
-} from "./outage-facts.ts";
+import { listCallers, type DrillContext, extentOf, type OutageFacts, outageFacts } from "./outage-facts.ts";
 
 /** A six-step incident walkthrough for one outage, computed from the design's metrics. */
 export interface Drill {
@@ -50,20 +42,19 @@ export function userDrillAnswers(design: Design, { loss: outage }: Consequence):
 export function buildDrill(context: DrillContext, consequence: Consequence): Drill | null {
   const facts = outageFacts(context, consequence);
   if (facts === null) return null;
-  const answers = {
-    acknowledge: describeFailure(facts),
-    detect: describeDetection(facts),
-    impact: describeImpact(facts),
-    respond: describeResponse(facts),
-    recover: describeRecovery(facts),
-    prevent: describePrevention(facts),
-  };
   return {
     node: facts.node.id,
     extent: facts.extent,
     title: sentenceCase(formatOutageName(context.design, consequence.loss)),
     consequence,
-    answers,
+    answers: {
+      acknowledge: describeFailure(facts),
+      detect: describeDetection(facts),
+      impact: describeImpact(facts),
+      respond: describeResponse(facts),
+      recover: describeRecovery(facts),
+      prevent: describePrevention(facts),
+    },
   };
 }
 
@@ -74,53 +65,41 @@ export function buildDrill(context: DrillContext, consequence: Consequence): Dri
 function describePrevention(facts: OutageFacts): string {
   if (facts.consequence.verdict === "fine") return describeHeadroom(facts);
   const fromRisks = unique(facts.risks.map(({ prevention }) => prevention));
-  return [...(fromRisks.length > 0 ? fromRisks : generalAdvice(facts)), ...extraInstanceAdvice(facts)].join(" ");
+  return [...(fromRisks.length > 0 ? fromRisks : [generalAdvice(facts)]), ...extraInstanceAdvice(facts)].join(" ");
 }
 
 function describeHeadroom({ consequence, design, name }: OutageFacts): string {
   const { fullestNext } = consequence;
   if (fullestNext === null || fullestNext.utilization < 0.01)
     return `An outage of ${name} needs no further mitigation.`;
-  const busiest = nodeName(design, fullestNext.node);
-  return `This outage is harmless as long as there's headroom. During the outage, the busiest component is ${busiest}, at ${formatUtilization(fullestNext.utilization)} utilization.`;
+  return `This outage is harmless as long as there's headroom. During the outage, the busiest component is ${describeBusiest(design, fullestNext)}.`;
 }
 
-function generalAdvice(facts: OutageFacts): readonly string[] {
-  const { kind, name, reliability, extent, failover } = facts;
-  if (facts.consequence.loss.zoneLosses !== undefined)
-    return ["Keep a spare for each component in another zone, and enough capacity to lose a zone."];
-  if (kind.isContainer) return [`Deploy the components in ${name} to a second location that can handle all traffic.`];
-  if (failover !== null) {
-    const { detectionMs, promotionMs } = failover;
-    return [
-      `Shorten the failover. Detection takes ${formatDurationMs(detectionMs)}, and promotion takes ${formatDurationMs(promotionMs)}.`,
-    ];
-  }
+function generalAdvice(facts: OutageFacts): string {
+  const { kind, name, reliability, extent, failover, consequence, isManaged } = facts;
+  if (consequence.loss.zoneLosses !== undefined)
+    return "Keep a spare for each component in another zone, and enough capacity to lose a zone.";
+  if (kind.isContainer) return `Deploy the components in ${name} to a second location that can handle all traffic.`;
+  if (failover !== null)
+    return `Shorten the failover. Detection takes ${formatDurationMs(failover.detectionMs)}, and promotion takes ${formatDurationMs(failover.promotionMs)}.`;
   if (extent === "instance")
-    return [`Add an instance of ${name} so that the others can absorb a failed instance's traffic.`];
-  return [
+    return `Add an instance of ${name} so that the others can absorb a failed instance's traffic.`;
+  const advice =
     reliability.units > 1
       ? `Roll out changes one instance at a time and verify each, so that a bad deployment affects only one of ${formatCount(reliability.units)}.`
-      : isManagedService(facts)
+      : isManaged
         ? `You can't make ${name} more reliable, but you can fail over to another provider or region.`
-        : `Add a second instance of ${name} for failover.`,
-    ...fallbackAdvice(facts),
-  ];
-}
-
-function fallbackAdvice(facts: OutageFacts): readonly string[] {
-  if (facts.consequence.fallbacks.length + facts.consequence.goneWithout.length > 0) return [];
-  const callers = callersOf(facts, "server");
-  return callers.length === 0 ? [] : [`Consider adding a fallback in ${formatShortList(callers)}.`];
+        : `Add a second instance of ${name} for failover.`;
+  const callers = listCallers(facts, ({ role }) => role === "server");
+  const hasFallback = consequence.fallbacks.length + consequence.goneWithout.length > 0;
+  return hasFallback || !callers ? advice : `${advice} Consider adding a fallback in ${callers}.`;
 }
 
 /** Describes the downtime that one more instance would save. Applies only to independent failures. */
-function extraInstanceAdvice(facts: OutageFacts): readonly string[] {
-  const { report, node, extent, reliability } = facts;
+function extraInstanceAdvice({ report, node, extent, reliability, isManaged }: OutageFacts): readonly string[] {
   const found = report.outages.improvements.find((improvement) => improvement.node === node.id);
   const isIndependent = extent === "instance" || reliability.units === 1;
-  if (found === undefined || !isIndependent || isManagedService(facts) || found.downtimeSavedMinutesPerYear < 1)
-    return [];
+  if (found === undefined || !isIndependent || isManaged || found.downtimeSavedMinutesPerYear < 1) return [];
   const { setting, downtimeSavedMinutesPerYear, monthlyCost } = found;
   const noun = setting === "standbys" ? "standby" : "instance";
   const price = monthlyCost === null ? "" : ` and costs ${formatMoney(monthlyCost)}/month`;

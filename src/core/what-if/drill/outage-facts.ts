@@ -1,15 +1,19 @@
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatShortList } from "../format-what-if.ts";
 import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { ComponentKind, Failover, ReliabilitySpec } from "#src/core/component-api/kind.ts";
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
-import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/document.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
-import { addTo, appendTo, indexById, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 
@@ -36,19 +40,19 @@ export interface OutageFacts extends DrillContext {
   /** Null if there's no replica to fail over to. */
   readonly failover: Failover | null;
   readonly risks: readonly Risk[];
+  /** Whether a third party operates the component, so the user can't restart or scale it. */
+  readonly isManaged: boolean;
 }
 
-export interface Call {
-  readonly edge: DesignEdge;
-  readonly from: DesignNode;
+interface Call {
+  readonly caller: string;
+  readonly role: Role;
   readonly metrics: EdgeReport;
-}
-
-/** One empty object for all nodes without settings, because parsed settings are cached by object identity. */
-const noSettings: Settings = Object.freeze({});
-
-export function settingsOf({ settings = noSettings }: DesignNode): Settings {
-  return settings;
+  /** Null unless the user set one. */
+  readonly timeoutMs: number | null;
+  /** Null if the caller has no health check. */
+  readonly detectionMs: number | null;
+  readonly isDetectionSet: boolean;
 }
 
 export function extentOf({ scope }: Outage): FailureExtent {
@@ -57,8 +61,8 @@ export function extentOf({ scope }: Outage): FailureExtent {
 
 /** Collects the data for a failure drill. Returns null if the outage is a connection failure or a scenario. */
 export function outageFacts(context: DrillContext, consequence: Consequence): OutageFacts | null {
-  const { design, catalog } = context;
-  const { target, zoneLosses } = consequence.loss;
+  const { design, catalog, report } = context;
+  const { target, zoneLosses, scope, isLeast } = consequence.loss;
   const owner =
     design.nodes.get(ownerId(target)) ??
     (zoneLosses && { id: target, kind: "availability-zone", name: nodeName(design, target) });
@@ -66,12 +70,24 @@ export function outageFacts(context: DrillContext, consequence: Consequence): Ou
   const kind = catalog.get(node?.kind ?? "");
   if (node === undefined || kind === undefined || !isNodeOutage(consequence.loss)) return null;
   const extent = extentOf(consequence.loss);
-  const downIds = new Set(kind.isContainer ? nodeIdsInside(design, target) : [target]);
+  const members = [...design.nodes.values()].filter((member) => isTargetedBy(design, member, target));
+  const downIds = new Set(kind.isContainer ? members.map(({ id }) => id) : [target]);
   for (const loss of zoneLosses ?? []) downIds.add(loss.node);
-  const reportIndex = indexReport(context);
-  const metrics = reportIndex.metrics.get(target) ?? null;
-  const settings = { ...settingsOf(node), ...(metrics?.autoSized && { instances: metrics.instances }) };
-  const replicaCount = reportIndex.replicaCount.get(target) ?? 0;
+  const metrics = itemById(report.nodes, target) ?? null;
+  const settings = { ...node.settings, ...(metrics?.autoSized && { instances: metrics.instances }) };
+  const reliability = kind.reliability(settings);
+  const { units, unitsActive = units } = reliability;
+  const replicas = report.edges.filter(
+    ({ id, mode }) => mode === "replication" && design.edges.get(id)?.source === target,
+  ).length;
+  // One instance fails over to a standby if there is one, and to a replica only if no other instance has the same keys.
+  const failover =
+    extent === "whole"
+      ? replicas > 0 && toReplica(kind.failover(settings, replicas))
+      : (unitsActive < units || units === 1) && kind.failover(settings, replicas + replicasPerShardOf(settings));
+  // Rules that end in `.primary-down` or `.broker-down` describe any outage, and `.down` only a total one.
+  const outageRule = extent === "instance" ? /\.(?:primary|broker)-down$/ : /\.(?:primary-|broker-)?down$/;
+  const isOneUnit = units === 1 || (scope === "part" && isLeast);
   return {
     ...context,
     consequence,
@@ -80,77 +96,35 @@ export function outageFacts(context: DrillContext, consequence: Consequence): Ou
     name: node.name ?? target,
     kind,
     metrics,
-    reliability: kind.reliability(settings),
+    reliability,
     downIds,
-    calls: [...downIds].flatMap((id) => reportIndex.calls.get(id) ?? []).filter(({ from }) => !downIds.has(from.id)),
-    failover:
-      extent === "instance"
-        ? instanceFailover(kind, settings, replicaCount + replicasPerShardOf(settings))
-        : replicaCount > 0
-          ? toReplica(kind.failover(settings, replicaCount))
-          : null,
-    risks: (reportIndex.risks.get(target) ?? []).filter(({ rule }) => isOutageRule(rule, extent)),
+    calls: report.edges.flatMap((edge) => callInto(context, downIds, edge) ?? []),
+    failover: failover || null,
+    risks: report.risks.filter(({ nodes, rule }) => nodes[0] === target && outageRule.test(rule)),
+    isManaged: kind.role === "external" || (metrics?.availabilityFrom === "service-level" && isOneUnit),
   };
 }
 
-function nodeIdsInside(design: Design, container: string): readonly string[] {
-  return [...design.nodes.values()].filter((member) => isTargetedBy(design, member, container)).map(({ id }) => id);
+function callInto({ design, catalog }: DrillContext, downIds: ReadonlySet<string>, metrics: EdgeReport): Call | null {
+  const edge = design.edges.get(metrics.id);
+  if (!edge || metrics.mode === "replication" || !downIds.has(edge.target) || downIds.has(edge.source)) return null;
+  const kind = kindOfNode(design, catalog, edge.source);
+  if (kind === undefined) return null;
+  const settings = design.nodes.get(edge.source)?.settings ?? {};
+  const { healthCheckIntervalMs, sessionTimeoutMs } = { ...settings, ...edge.settings };
+  return {
+    caller: nodeName(design, edge.source),
+    role: kind.role,
+    metrics,
+    timeoutMs: Number(edge.settings?.["timeoutMs"]) || null,
+    detectionMs: kind.detectionMs(withEdgeHealthCheck(kind, settings, edge)),
+    isDetectionSet: (healthCheckIntervalMs ?? sessionTimeoutMs) !== undefined,
+  };
 }
 
-interface ReportIndex {
-  readonly metrics: ReadonlyMap<string, NodeReport>;
-  readonly calls: ReadonlyMap<string, readonly Call[]>;
-  readonly replicaCount: ReadonlyMap<string, number>;
-  /** Risks keyed by the first node that each one involves. */
-  readonly risks: ReadonlyMap<string, readonly Risk[]>;
+/** Lists the names of the callers whose calls match. Empty if there are none. */
+export function listCallers({ calls }: OutageFacts, matches: (call: Call) => boolean): string {
+  return formatShortList(unique(calls.filter(matches).map(({ caller }) => caller)));
 }
 
-const reportIndexCache = new WeakMap<AnalysisReport, ReportIndex & { readonly design: Design }>();
-
-function indexReport({ design, report }: DrillContext): ReportIndex {
-  const cached = reportIndexCache.get(report);
-  if (cached?.design === design) return cached;
-  const calls = new Map<string, Call[]>();
-  const replicaCount = new Map<string, number>();
-  for (const metrics of report.edges) {
-    const edge = design.edges.get(metrics.id);
-    const from = design.nodes.get(edge?.source ?? "");
-    if (edge === undefined || from === undefined) continue;
-    if (metrics.mode === "replication") addTo(replicaCount, edge.source, 1);
-    else appendTo(calls, edge.target, { edge, from, metrics });
-  }
-  const risks = new Map<string, Risk[]>();
-  for (const risk of report.risks) {
-    const [first = ""] = risk.nodes;
-    appendTo(risks, first, risk);
-  }
-  const built = { design, calls, replicaCount, risks, metrics: indexById(report.nodes) };
-  reportIndexCache.set(report, built);
-  return built;
-}
-
-/** Returns the unique names of the failed node's callers, optionally filtered by role. */
-export function callersOf({ calls, catalog }: OutageFacts, role?: Role): readonly string[] {
-  const callers = calls.filter(({ from }) => role === undefined || catalog.get(from.kind)?.role === role);
-  return unique(callers.map(({ from }) => from.name ?? from.id));
-}
-
-/** Failover promotes a standby if there is one. It promotes a replica only if no other instance has the same keys. */
-function instanceFailover(kind: ComponentKind, settings: unknown, replicas: number): Failover | null {
-  const { units, unitsActive = units } = kind.reliability(settings);
-  return unitsActive < units || units === 1 ? kind.failover(settings, replicas) : null;
-}
-
-/**
- * Returns true if a risk rule describes this outage. Rule IDs that end in `.primary-down` or `.broker-down` match any
- * outage, and `.down` matches only a total outage.
- */
-function isOutageRule(rule: string, extent: FailureExtent): boolean {
-  return (extent === "instance" ? /\.(?:primary|broker)-down$/ : /\.(?:primary-|broker-)?down$/).test(rule);
-}
-
-/** Whether a third party operates the component, so the user can't restart or scale it. */
-export function isManagedService({ kind, metrics, reliability, consequence: { loss } }: OutageFacts): boolean {
-  const isOneUnit = reliability.units === 1 || (loss.scope === "part" && loss.isLeast);
-  return kind.role === "external" || (metrics?.availabilityFrom === "service-level" && isOneUnit);
-}
+export const isFromBroker = ({ role }: Call): boolean => role === "broker";

@@ -28,9 +28,11 @@ export function rankOutages(design: Design, { consequences }: WhatIf): readonly 
       gain: consequence.moreLoaded[0]?.utilizationAfter ?? 0,
     }));
   return groupSimilarRows(rows, ["consequence"])
-    .map(({ row, all }) => ({ row, alike: all.slice(1).map(({ consequence }) => consequence) }))
     .sort((one, other) => compare(other.row.harm, one.row.harm))
-    .map(({ row, alike }) => ({ consequence: row.consequence, alike }));
+    .map(({ row, all }) => ({
+      consequence: row.consequence,
+      alike: all.slice(1).map(({ consequence }) => consequence),
+    }));
 }
 
 /** Orders outages from the least impact to the most. */
@@ -56,6 +58,5 @@ function impactKeyOf(consequence: Consequence): readonly number[] {
 }
 
 function compare(one: readonly number[], other: readonly number[]): number {
-  const firstDifference = one.findIndex((value, index) => value !== other[index]);
-  return firstDifference === -1 ? 0 : (one[firstDifference] ?? 0) - (other[firstDifference] ?? 0);
+  return one.map((value, index) => value - Number(other[index])).find(Boolean) ?? 0;
 }
