@@ -12,6 +12,7 @@ import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-s
 import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
+import { totalBackoffMs } from "#src/core/what-if/queue-limits.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
 import { OwedCalls } from "./owed-calls.ts";
@@ -321,7 +322,7 @@ export class FluidNetwork implements TimingSource {
     this.#outcomes.failed[index] = isProbability ? 1 - success : failed;
     this.#outcomes.succeeded[index] = isProbability ? success : admitted * tries * calleeSucceeded * (1 - timeouts);
     if (admitted * tries === 1) return;
-    const retriesMs = (tries - 1) * timing.meanMs + site.backoffMs * (2 ** (tries - 1) - 1) * (site.jitter ? 0.5 : 1);
+    const retriesMs = (tries - 1) * timing.meanMs + totalBackoffMs(site, tries - 1);
     this.#callTimings[index] = { ...timing, success, meanMs: admitted * (timing.meanMs + retriesMs) };
   }
 

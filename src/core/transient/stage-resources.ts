@@ -1,5 +1,5 @@
 import { limitsDelivery } from "#src/core/compile/link/rate-limits.ts";
-import { requestDeadlineMs, upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
+import { requestDeadlineMs } from "#src/core/compile/link/request-deadline.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerUsageOf, type Flush, flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import type { ResourceUsage } from "#src/core/compile/results/solved-design.ts";
@@ -11,7 +11,7 @@ import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { queueGroupsOf } from "#src/core/engine/solve/queue-groups.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
-import { retriesOf } from "#src/core/what-if/recovery-delay.ts";
+import { brokerLimitsOf, canceledAfterMs, isDelivery, retriesOf } from "#src/core/what-if/queue-limits.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { Damped } from "./damped.ts";
 import { FluidQueue, type QueueSettings } from "./fluid-queue.ts";
@@ -91,14 +91,11 @@ export function serverPoolsOf(variant: Variant): readonly ServerPool[] {
     const queues = sumBy(uneven, ({ count }) => count);
     const groups = uneven.map(({ fraction, count }) => ({ traffic: fraction * count, capacity: count / queues }));
     const inbox = isOwn ? inboxOf(variant, index, resolved.incoming[station.node] ?? [], node, groups) : null;
-    const cancels = (owner ? upstreamEdges(resolved.edges, owner) : []).filter(
-      ({ cancelOnTimeout }) => cancelOnTimeout,
-    );
     const maxWaitMs = Math.min(
       requestDeadlineMs(variant.compiled, index),
       station.maxWaitMs ?? unlimited,
       (isOwn ? owner?.serving?.shedAfterMs : null) ?? unlimited,
-      ...cancels.map(({ timeoutMs }) => timeoutMs ?? unlimited),
+      owner ? canceledAfterMs(resolved, owner) : unlimited,
     );
     const isBacklog = isOwn && limitsDelivery(owner);
     const solved = variant.solution().stations[index];
@@ -143,7 +140,7 @@ function inboxOf(
   node: string,
   groups: QueueSettings["groups"],
 ): Inbox | null {
-  const edges = incoming.filter(({ source, condition }) => source.kind.role === "broker" && condition !== "fallback");
+  const edges = incoming.filter(isDelivery);
   const broker = edges[0]?.source.node.id;
   if (broker === undefined) return null;
   const { callsOfEdge, model } = variant.compiled;
@@ -154,9 +151,9 @@ function inboxOf(
   if (policy === undefined) return null;
   const succeeds = (conditions.succeeded[busiest] ?? 0) / (conditions.attempts[busiest] ?? 1);
   const mix = calls.map((call) => [model.calls[call]?.routine ?? -1, 1 / calls.length] as const);
-  const logs = edges.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
+  const { logs, maxMessages, retentionMs } = brokerLimitsOf(edges);
   const entrySize = Math.min(...edges.map(({ batch }) => batch));
-  const maxLength = Math.min(...logs.map(({ maxMessages }) => maxMessages ?? unlimited)) / entrySize;
+  const maxLength = maxMessages / entrySize;
   const { arrivals, attempts } = awaitedTraffic(variant.prepared, mix);
   const usage = consumerUsageOf(variant.compiled, variant.prepared, model.stations[station]?.node ?? -1);
   const brokers = edges.map(({ source }) => limitsDelivery(source) && variant.compiled.stationOfNode[source.index]);
@@ -174,7 +171,7 @@ function inboxOf(
     drainLimits: usage.filter(({ of, resource }) =>
       of === "limiters" ? hasSpareQuota(resource) : !arrivals[resource] || brokers.includes(resource),
     ),
-    retentionMs: Math.min(...logs.map(({ retentionMs }) => retentionMs ?? unlimited)),
+    retentionMs,
     failsSenders: logs.some(({ whenFull }) => whenFull === "refuse" || whenFull === "wait"),
     success: 1,
     exhausted: 0,

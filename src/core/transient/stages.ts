@@ -1,10 +1,4 @@
-import {
-  type AutoCountScaling,
-  countAt,
-  replacedAfterMs,
-  scaleAutoCounts,
-} from "#src/core/compile/auto-count-scaling.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { countAt, replacedAfterMs } from "#src/core/compile/auto-count-scaling.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
@@ -35,73 +29,45 @@ export interface LostInstances {
   readonly untilMs: number;
 }
 
-interface Span {
-  readonly effect: ScenarioEffect;
-  readonly startMs: number;
-  readonly endMs: number;
-}
+type TimedEffect = ScenarioEffect & Readonly<Record<"atMs" | "forMs", number>>;
 
 /** Without a duration, a flushed cache is assumed to stay cold for a minute, and any other effect to last an hour. */
 export function effectDurationMs({ type, forMs }: ScenarioEffect): number {
   return forMs ?? (type === "cold" ? minuteMs : hourMs);
 }
 
-function spansOf(effects: readonly ScenarioEffect[]): readonly Span[] {
+/** Gives each effect its duration, and its start time relative to the first one. */
+export function withTiming(effects: readonly ScenarioEffect[]): readonly TimedEffect[] {
   const firstMs = Math.min(...effects.map(({ atMs = 0 }) => atMs));
-  return effects.map((effect) => {
-    const startMs = (effect.atMs ?? 0) - firstMs;
-    return { effect, startMs, endMs: startMs + effectDurationMs(effect) };
-  });
-}
-
-function activeAt(spans: readonly Span[], atMs: number): readonly Span[] {
-  return spans.filter(({ startMs, endMs }) => startMs <= atMs && atMs < endMs);
-}
-
-/** Returns the steps of the auto counts, timed from the start of the first effect. */
-export function scalingFor(
-  { compiled, load }: Variant,
-  catalog: Catalog,
-  effects: readonly ScenarioEffect[],
-): AutoCountScaling {
-  const timed = spansOf(effects).map(({ effect, startMs, endMs }) => ({
-    ...effect,
-    atMs: startMs,
-    forMs: endMs - startMs,
-  }));
-  return scaleAutoCounts(compiled.state, catalog, timed, load);
+  return effects.map((effect) => ({ ...effect, atMs: (effect.atMs ?? 0) - firstMs, forMs: effectDurationMs(effect) }));
 }
 
 /** Splits the effects at each start, end, failover, and health check. `rest` is the variant of `base` without effects. */
 export function* stagesOf(
   base: VariantBase,
   rest: Variant,
-  effects: readonly ScenarioEffect[],
+  effects: readonly TimedEffect[],
   fleets: readonly ScalingFleet[],
 ): Generator<Result<Stage, readonly Problem[]>> {
-  const { resolved } = rest.compiled;
-  const spans = spansOf(effects);
   const wasSaturated = (node: string): boolean => rest.loads().some(({ id, saturated }) => id === node && saturated);
-  const times = unique(spans.flatMap(({ startMs, endMs }) => [startMs, endMs])).sort((a, b) => a - b);
+  const times = unique(effects.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs])).sort((a, b) => a - b);
   for (const [index, endMs] of times.slice(1).entries()) {
     const startMs = times[index] ?? 0;
-    const active = activeAt(spans, startMs);
-    const change = { effects: active.map(({ effect }) => effect) };
+    const active = effects.filter(({ atMs, forMs }) => atMs <= startMs && startMs < atMs + forMs);
     if (active.length === 0) {
       yield succeed({ endMs, variant: rest });
       continue;
     }
-    const during = variantOrProblems(base, change, rest.load);
+    const during = variantOrProblems(base, { effects: active }, rest.load);
     if (!during.ok) return yield during;
-    const outage = { ...change, scope: "scenario", target: "" } as const;
-    const failovers = failoverTimes(resolved, during.value.compiled.state, outage);
-    const failedAtMs = Math.max(...active.map((span) => (span.effect.type === "down" ? span.startMs : 0)));
     const { state } = during.value.compiled;
+    const failovers = failoverTimes(rest.compiled.resolved, state, { scope: "scenario", target: "", effects: active });
+    const failedAtMs = Math.max(...active.map(({ type, atMs }) => (type === "down" ? atMs : 0)));
     const runningOf = (id: string): number => {
       const fleet = fleets.find(({ node }) => node === id);
       return fleet?.isAssumed ? countAt(fleet.starting, failedAtMs, fleet.from) : steadyCountOf(rest, id);
     };
-    const lost = lostInstances(rest, state, change.effects, failedAtMs, runningOf);
+    const lost = lostInstances(rest, state, active, failedAtMs, runningOf);
     const left = new Map(state.instancesLeft);
     for (const { node, count } of lost) left.set(node, 1 - count / runningOf(node));
     const running = new Map(lost.map(({ node }) => [node, runningOf(node)]));

@@ -1,9 +1,11 @@
+import { scaleAutoCounts } from "#src/core/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -16,7 +18,7 @@ import {
 } from "#src/core/what-if/variant.ts";
 import type { FluidNetwork } from "./fluid-network.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
-import { scalingFor, stagesOf } from "./stages.ts";
+import { stagesOf, withTiming } from "./stages.ts";
 import { type Schedules, TimelineRun } from "./timeline-run.ts";
 
 /** The instance counts of a component that scales. */
@@ -64,7 +66,8 @@ export function* timedImpact(
   if (!compiled.ok) return firstOf(compiled.problem);
   const normal = compiled.value;
   const deployed = deployedBase(normal.analysis, base.catalog);
-  const scaling = scalingFor(normal, base.catalog, effects);
+  const timed = withTiming(effects);
+  const scaling = scaleAutoCounts(normal.compiled.state, base.catalog, timed, load);
   const scaled = { ...deployed, design: scaling.design };
   const rest = scaling.steps.size === 0 ? normal : (evaluateVariant(scaled, {}, load) ?? normal);
   const fleets = scalingFleets(normal, scaling);
@@ -77,7 +80,7 @@ export function* timedImpact(
   const undetected = new Map<string, number>();
   const lost = new Map<string, number>();
   let before = 0;
-  for (const stage of stagesOf(scaled, rest, effects, fleets)) {
+  for (const stage of stagesOf(scaled, rest, timed, fleets)) {
     if (!stage.ok) return firstOf(stage.problem);
     for (const [node, ms] of stage.value.failovers ?? []) failovers.set(node, ms);
     for (const [node, ms] of stage.value.undetected ?? []) undetected.set(node, ms);
@@ -174,8 +177,7 @@ export function* timedImpact(
 }
 
 function firstOf([problem]: readonly Problem[]): Result<never, Problem> {
-  if (problem === undefined) throw new Error("An invalid design has no errors");
-  return fail(problem);
+  return fail(required(problem, "error of an invalid design"));
 }
 
 /** Uses the solver's latency, unless more than 1% of the journey's requests wait in a backlog. */

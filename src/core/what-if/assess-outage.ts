@@ -6,17 +6,12 @@ import { findReplicaFailover } from "#src/core/compile/results/availability/repl
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { computeBacklogs, computeDataLoss } from "./backlog-and-data-loss.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
+import { computeBacklogs } from "./backlogs.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
+import { computeDataLoss } from "./data-loss.ts";
 import { affectedJourneys, computeJourneyImpacts, shardErrorRates, slowestOf } from "./journey-impact.ts";
-import {
-  computeNodeLoads,
-  findDroppedCalls,
-  findFailedOptionalCalls,
-  findFallbackTraffic,
-  findMoreLoaded,
-} from "./load-impact.ts";
+import { computeCallImpact, computeLoadImpact } from "./load-impact.ts";
 import type { Outage } from "./outage.ts";
 import type {
   BacklogConsequence,
@@ -25,8 +20,8 @@ import type {
   JourneyConsequence,
   RecoveryDelay,
 } from "./outage-impact-types.ts";
-import { computeRecoveryDelay } from "./recovery-delay.ts";
-import { settleCascade, withFailures } from "./settle-cascade.ts";
+import { computeRecoveryDelay, longestOf } from "./recovery-delay.ts";
+import { type SettledCascade, settleCascade, withFailures } from "./settle-cascade.ts";
 import { undetectedErrorRate } from "./undetected-error-rate.ts";
 import { evaluateEffects, type Variant } from "./variant.ts";
 import { waitsFor } from "./waits-for.ts";
@@ -39,6 +34,9 @@ const minDelayMs = 1000;
 const minDelayFraction = 0.05;
 
 const canDrain = ({ drainMs }: BacklogConsequence): boolean => drainMs !== null;
+
+const hasLostJourney = (journeys: readonly JourneyConsequence[]): boolean =>
+  journeys.some(({ verdict }) => verdict === "lost");
 
 export function noImpact(outage: Outage): Consequence {
   return {
@@ -81,67 +79,66 @@ export function assessOutage(
   const initial = settleCascade(variant, catalog, wasSaturated);
   if (initial === null) return null;
   const failovers = failoverTimes(analysis.compiled.resolved, state, outage);
-  const dataLosses = computeDataLoss(baseline, state, outage);
-  const firstJourneys = computeJourneyImpacts(baseline, initial, shardErrorRates(baseline, outage, initial));
   const settleAfter = (afterMs: number, checks: Detections = []) => {
     const finished = failovers.filter(([, ms]) => ms <= afterMs);
     const undetected = checks.filter(([, ms]) => ms > afterMs);
+    if (finished.length + undetected.length === 0) return initial;
     return settleCascade(
       withFailures(variant, catalog, stateAfter(state, finished, undetected)),
       catalog,
       wasSaturated,
     );
   };
-  const endsMs = sortedTimes(failovers);
+  const firstJourneys = computeJourneyImpacts(baseline, initial, shardErrorRates(baseline, outage, initial));
+  const impactsIn = (during: SettledCascade) =>
+    during === initial ? firstJourneys : computeJourneyImpacts(baseline, during);
   // An instance's failover restores normal operation.
-  const lasting = endsMs.length === 0 ? initial : outage.scope === "instance" ? null : settleAfter(Math.max(...endsMs));
-  const journeys =
-    lasting === initial ? firstJourneys : lasting === null ? [] : computeJourneyImpacts(baseline, lasting);
-  const phases = endsMs.slice(mergesFailovers ? -1 : 0).map((endMs, index): FailoverPhase => {
-    const startMs = endsMs[index - 1] ?? 0;
-    const during = index === 0 ? initial : (settleAfter(startMs) ?? initial);
-    const impacts = during === initial ? firstJourneys : computeJourneyImpacts(baseline, during);
-    const delay = computeRecoveryDelay(baseline, during, endMs);
-    return { endMs, delay, interruption: interruptionOf(impacts, journeys, endMs - startMs) };
-  });
-  const { endMs: failoverMs, delay: failoverDelay, interruption } = combinePhases(phases);
+  const lasting = failovers.length > 0 && outage.scope === "instance" ? null : settleAfter(Number.POSITIVE_INFINITY);
+  const journeys = lasting === null ? [] : impactsIn(lasting);
+  const phasesUntil = (endsMs: readonly number[], checks?: Detections): FailoverPhase =>
+    combinePhases(
+      endsMs.map((endMs, index) => {
+        const startMs = endsMs[index - 1] ?? 0;
+        const during = (index === 0 && !checks ? initial : settleAfter(startMs, checks)) ?? initial;
+        const delay = checks ? null : computeRecoveryDelay(baseline, during, endMs);
+        return { endMs, delay, interruption: interruptionOf(impactsIn(during), journeys, endMs - startMs) };
+      }),
+    );
+  const {
+    endMs: failoverMs,
+    delay: failoverDelay,
+    interruption,
+  } = phasesUntil(sortedTimes(failovers).slice(mergesFailovers ? -1 : 0));
   const checks = lasting === null ? [] : requestDetectionTimes(baseline, lasting.variant);
-  const detectionMs = sortedTimes(checks).at(-1) ?? 0;
-  const { interruption: transition } = combinePhases(
-    sortedTimes(countsUndetected && detectionMs > 0 ? [...failovers, ...checks] : []).map((endMs, index, all) => {
-      const startMs = all[index - 1] ?? 0;
-      const impacts = computeJourneyImpacts(baseline, settleAfter(startMs, checks) ?? initial);
-      return { endMs, delay: null, interruption: interruptionOf(impacts, journeys, endMs - startMs) };
-    }),
-  );
-  const whileLasting =
-    lasting === null
-      ? { ...noImpact(outage), fullestNext: busiestAtBaseline(baseline, outage, "affected") }
-      : { ...noImpact(outage), ...loadsOf(baseline, lasting, outage) };
-  const isDeferred = whileLasting.backlogs.some(canDrain);
-  const hasImpact =
-    lasting !== null && outage.repairMs !== null && (isDeferred || affectedJourneys(journeys).length > 0);
+  const detectionMs = sortedTimes(checks).at(-1);
+  const transition =
+    countsUndetected && detectionMs && phasesUntil(sortedTimes([...failovers, ...checks]), checks).interruption;
+  const backlogs = lasting === null ? [] : computeBacklogs(baseline, lasting, outage.repairMs);
+  const isDeferred = backlogs.some(canDrain);
+  const affected = affectedJourneys(journeys);
+  const hasImpact = lasting !== null && outage.repairMs !== null && (isDeferred || affected.length > 0);
   const repairDelay = hasImpact ? computeRecoveryDelay(baseline, lasting, outage.repairMs) : null;
   // Report a recovery delay that never ends, if there is one. Otherwise, report the delay after the repair or after the
   // failover, whichever restores service.
-  const isRepairAwaited =
-    (interruption === null && failoverDelay === null) ||
-    isDeferred ||
-    journeys.some(({ verdict }) => verdict === "lost");
+  const isRepairAwaited = (interruption === null && failoverDelay === null) || isDeferred || hasLostJourney(journeys);
   const aftermath =
     [failoverDelay, repairDelay].find((delay) => delay?.lastsMs === null) ??
     (isRepairAwaited ? repairDelay : failoverDelay);
   return withVerdict(
     baseline,
     {
-      ...whileLasting,
-      failedPerSecond: totalFailedPerSecond(affectedJourneys(journeys)),
-      journeys: affectedJourneys(journeys),
+      ...noImpact(outage),
+      ...(lasting === null
+        ? { fullestNext: busiestAtBaseline(baseline, outage, "affected") }
+        : { ...computeLoadImpact(baseline, lasting), ...computeCallImpact(baseline, lasting) }),
+      backlogs,
+      failedPerSecond: totalFailedPerSecond(affected),
+      journeys: affected,
       interruption,
-      ...(detectionMs > 0 && { detectionMs }),
+      ...(detectionMs && { detectionMs }),
       ...(transition && { transition }),
       slowest: slowestOf(journeys),
-      dataLosses,
+      dataLosses: computeDataLoss(baseline, state, outage),
       aftermath,
     },
     isRepairAwaited ? outage.repairMs : failoverMs,
@@ -169,7 +166,7 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
   const [first = null, second] = phases;
   return {
     endMs,
-    delay: maxBy(delays, ({ lastsMs }) => lastsMs ?? Number.POSITIVE_INFINITY) ?? null,
+    delay: longestOf(delays),
     interruption: first && second ? { ...first, lastsMs: sumBy(phases, ({ lastsMs }) => lastsMs), phases } : first,
   };
 }
@@ -184,28 +181,6 @@ function requestDetectionTimes({ analysis }: Baseline, variant: Variant): Detect
 
 function sortedTimes(times: readonly (NodeTimes | Detections)[number][]): readonly number[] {
   return unique(times.map(([, ms]) => ms)).sort((a, b) => a - b);
-}
-
-function loadsOf(
-  baseline: Baseline,
-  after: NonNullable<ReturnType<typeof settleCascade>>,
-  outage: Outage,
-): Pick<
-  Consequence,
-  "saturated" | "moreLoaded" | "fallbacks" | "goneWithout" | "dropped" | "fullestNext" | "backlogs"
-> {
-  const loads = computeNodeLoads(after);
-  const saturatedIds = new Set(after.saturated.map(({ node }) => node));
-  const next = loads.find(({ node }) => !saturatedIds.has(node) && !after.compiled.state.down.has(node));
-  return {
-    saturated: after.saturated,
-    moreLoaded: findMoreLoaded(baseline, loads),
-    fallbacks: findFallbackTraffic(baseline, after),
-    goneWithout: findFailedOptionalCalls(baseline, after),
-    dropped: findDroppedCalls(baseline, after),
-    fullestNext: next === undefined ? null : { node: next.node, utilization: next.utilization },
-    backlogs: computeBacklogs(baseline, after, outage.repairMs),
-  };
 }
 
 function totalFailedPerSecond(journeys: readonly JourneyConsequence[]): number {
@@ -230,16 +205,13 @@ function interruptionOf(
  * @param awaitedMs time until the repair or failover, after which the recovery delay starts
  */
 function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number | null): Consequence {
-  const { loss: outage, journeys, interruption, fallbacks, backlogs, dataLosses } = found;
+  const { loss: outage, journeys, interruption, fallbacks, goneWithout, dropped, backlogs, dataLosses } = found;
   const rtoMs = baseline.analysis.compiled.resolved.design.requirements.recoveryTimeObjectiveMs;
-  const isDown = journeys.some(({ verdict }) => verdict === "lost");
-  const isInterrupted = interruption?.journeys.some(({ verdict }) => verdict === "lost") === true;
+  const isDown = hasLostJourney(journeys);
+  const isInterrupted = interruption !== null && hasLostJourney(interruption.journeys);
   const isWorse =
-    journeys.length > 0 ||
     interruption !== null ||
-    fallbacks.length > 0 ||
-    found.goneWithout.length + found.dropped.length > 0 ||
-    backlogs.length > 0 ||
+    [journeys, fallbacks, goneWithout, dropped, backlogs].some(({ length }) => length > 0) ||
     dataLosses.some(({ meetsRecoveryPoint }) => meetsRecoveryPoint !== true);
   const isStuck = found.aftermath?.lastsMs === null;
   const verdict = isDown || isStuck ? "lost" : isWorse ? "degraded" : "fine";

@@ -1,10 +1,11 @@
-import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
-import { journeyLatencies, successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
+import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import type { JourneyResult } from "#src/core/engine/model/solution.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
-import { isSameDistribution, slowestOf } from "./journey-impact.ts";
-import type { Consequence } from "./outage-impact-types.ts";
+import { computeJourneyImpacts, slowestOf } from "./journey-impact.ts";
+import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
 import {
   type Bypass,
   callersWithoutOrigin,
@@ -35,13 +36,7 @@ export interface RemovalResult {
 }
 
 export type MissedTarget =
-  | {
-      readonly of: "latency";
-      readonly journey: string;
-      readonly percentile: number;
-      readonly ms: number;
-      readonly actualMs: number | null;
-    }
+  | ({ readonly of: "latency"; readonly journey: string } & JourneyConsequence["missedTargets"][number])
   | { readonly of: "availability"; readonly journey: string; readonly target: number; readonly actual: number };
 
 /** Returns null if the design can't be analyzed without the node. */
@@ -67,7 +62,6 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
   );
   const variant = evaluateVariant(deployedBase(baseline.analysis, baseline.catalog), { design }, baseline.load);
   if (variant === null) return null;
-  const solution = variant.solution();
   const overloaded = variant
     .loads()
     .filter(({ id: node, saturated, demandUtilization, blockedBy }) => {
@@ -80,46 +74,22 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
       );
     })
     .map(({ id: node, demandUtilization }) => ({ node, utilization: demandUtilization }))
-    .sort((first, second) => second.utilization - first.utilization);
-  const { model } = variant.compiled;
-  const indexByJourney = new Map(model.journeyIds.map((journey, journeyIndex) => [journey, journeyIndex]));
-  // Availability is the slowest metric to compute and most designs have no SLO for it, so compute it lazily.
-  let availabilities: readonly number[] | null = null;
-  const missedTargets: MissedTarget[] = [];
-  const latencies: Parameters<typeof slowestOf>[0][number][] = [];
-  for (const [index, now] of baseline.report.journeys.entries()) {
-    const journeyIndex = indexByJourney.get(now.id) ?? -1;
-    const entry = model.journeys[journeyIndex];
-    const result = solution.journeys[journeyIndex];
-    if (entry === undefined || result === undefined) continue;
-    const { id: journey } = now;
-    const after = hasSameOutcome(result, baseline.solution.journeys[index]) ? now : journeyLatencies(entry, result);
-    for (const [targetIndex, { percentile, ms, met }] of now.targets.entries()) {
-      const target = after.targets[targetIndex];
-      if (met && target?.met === false)
-        missedTargets.push({ of: "latency", journey, percentile, ms, actualMs: target.actualMs });
-    }
+    .sort(descending(({ utilization }) => utilization));
+  const impacts = computeJourneyImpacts(baseline, { compiled: variant.compiled, solution: variant.solution() });
+  const missedTargets = impacts.flatMap(({ id: journey, missedTargets: slow }): readonly MissedTarget[] => {
+    const missed = slow.map((target) => ({ of: "latency", journey, ...target }) as const);
     const target = availabilityTargetOf(resolved.design, resolved.design.journeys.get(journey));
-    if (target !== undefined && now.meetsAvailabilityTarget === true) {
-      availabilities ??= outagesOfDesign(variant.compiled, []).journeyAvailability;
-      const actual = successRatioOf(result, availabilities[journeyIndex] ?? 1);
-      if (actual < target) missedTargets.push({ of: "availability", journey, target, actual });
-    }
-    latencies.push({ id: journey, p99BeforeMs: now.latencyMs.p99, p99AfterMs: after.latencyMs.p99 });
-  }
+    if (target === undefined || !itemById(baseline.report.journeys, journey)?.meetsAvailabilityTarget) return missed;
+    const index = variant.compiled.model.journeyIds.indexOf(journey);
+    const result = required(variant.solution().journeys[index], "journey result");
+    const actual = successRatioOf(result, variant.analysis.loadIndependent.journeyAvailability[index] ?? 1);
+    return actual < target ? [...missed, { of: "availability", journey, target, actual }] : missed;
+  });
   const endedJourneys = [...resolved.design.journeys.values()].flatMap((journey) =>
     journey.source === id ? [journey.id] : [],
   );
   const isSpared = overloaded.length === 0 && missedTargets.length === 0 && endedJourneys.length === 0;
   const { bypass } = without;
   if (isSpared && bypass === "misses" && dependents.length > 0) return { ...needed, bypass, neededBy: dependents };
-  return { node: id, bypass, isSpared, overloaded, missedTargets, endedJourneys, slowest: slowestOf(latencies) };
-}
-
-function hasSameOutcome(result: JourneyResult, now: JourneyResult | undefined): boolean {
-  return (
-    now !== undefined &&
-    result.successFraction === now.successFraction &&
-    isSameDistribution(result.distribution, now.distribution)
-  );
+  return { node: id, bypass, isSpared, overloaded, missedTargets, endedJourneys, slowest: slowestOf(impacts) };
 }

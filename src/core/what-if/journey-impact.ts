@@ -1,13 +1,16 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
-import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { descending, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { type Baseline, type JourneyState, journeyStates } from "./baseline.ts";
+import { required } from "#src/core/util/required.ts";
+import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
-import type { Consequence, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
+import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 /** A journey is down if less than this fraction of its requests succeed. */
@@ -32,94 +35,93 @@ export function shardErrorRates(
   return analysis.loadIndependent.outages.details().singlePoints.find(({ node }) => node === target)?.errorRates;
 }
 
+/** `completed` is the fraction of a journey's requests that succeed without getting stuck in an unbounded queue. */
+function outcomeOf({ model }: CompiledDesign, { journeys, routines }: Solution, id: string) {
+  const index = model.journeyIds.indexOf(id);
+  const { offeredPerSecond, successFraction } = required(journeys[index], "journey result");
+  const {
+    successRatio = 1,
+    backloggedRatio: stalled = 0,
+    distribution = null,
+  } = routines[model.journeys[index]?.routine ?? -1] ?? {};
+  return { offeredPerSecond, successFraction, distribution, stalled, completed: Math.max(0, successRatio - stalled) };
+}
+
 /** Computes the impact of an outage on each journey that it can affect. */
 export function computeJourneyImpacts(
   baseline: Baseline,
-  { compiled, solution }: SettledCascade,
+  { compiled, solution }: Pick<SettledCascade, "compiled" | "solution">,
   maxErrorRates?: ReadonlyMap<string, number>,
 ): readonly JourneyConsequence[] {
-  const found: JourneyConsequence[] = [];
-  for (const [id, now] of journeyStates(compiled.model, solution)) {
-    const earlier = baseline.journeys.get(id);
+  return compiled.model.journeyIds.flatMap((id): JourneyConsequence | [] => {
     const reported = itemById(baseline.report.journeys, id);
-    if (earlier === undefined || reported === undefined || earlier.offeredPerSecond === 0) continue;
+    if (!reported?.offeredPerSecond) return [];
+    const [before, now] = [
+      outcomeOf(baseline.analysis.compiled, baseline.solution, id),
+      outcomeOf(compiled, solution, id),
+    ];
     // With a fixed number of users, traffic drops during an outage, so use the request rate from before it.
-    const { offeredPerSecond } = reported.closed === null ? now : earlier;
-    const failed = clamp(earlier.successFraction - now.successFraction, 0, maxErrorRates?.get(id) ?? 1);
-    const stalled = Math.min(failed, now.stalledFraction - earlier.stalledFraction);
-    const latency = isSameDistribution(now.distribution, earlier.distribution)
-      ? { p99Ms: reported.latencyMs.p99, missedTargets: [] }
-      : latencyAfter(now, reported.targets);
-    const isDown = earlier.successFraction - failed < downThreshold && earlier.successFraction >= downThreshold;
-    const verdict: Verdict = isDown
-      ? "lost"
-      : failed > minErrorRate || latency.missedTargets.length > 0
-        ? "degraded"
-        : "fine";
-    found.push({
+    const { offeredPerSecond } = reported.closed === null ? now : before;
+    const failed = clamp(before.completed - now.completed, 0, maxErrorRates?.get(id) ?? 1);
+    // Different distributions are very unlikely to match in both mean and variance.
+    const isSame =
+      now.distribution?.meanMs === before.distribution?.meanMs &&
+      now.distribution?.varianceMs2 === before.distribution?.varianceMs2;
+    const latency = isSame ? { p99AfterMs: reported.latencyMs.p99, missedTargets: [] } : latencyAfter(now, reported);
+    const isDown = before.completed - failed < downThreshold && before.completed >= downThreshold;
+    return {
       id,
-      verdict,
+      verdict: isDown ? "lost" : failed > minErrorRate || latency.missedTargets.length > 0 ? "degraded" : "fine",
       offeredPerSecond,
       failedPerSecond: failed * offeredPerSecond,
-      ...(stalled > minErrorRate && { stalls: true }),
+      ...(Math.min(failed, now.stalled - before.stalled) > minErrorRate && { stalls: true }),
       p99BeforeMs: reported.latencyMs.p99,
-      p99AfterMs: latency.p99Ms,
-      missedTargets: latency.missedTargets,
-    });
-  }
-  return found;
+      ...latency,
+    };
+  });
 }
 
 /** Returns the IDs of the journeys that are down even without an outage. */
-export function journeysDownAtBaseline({ journeys }: Baseline): readonly string[] {
-  return [...journeys].flatMap(([id, { offeredPerSecond, successFraction }]) =>
-    offeredPerSecond > 0 && successFraction < downThreshold ? [id] : [],
-  );
+export function journeysDownAtBaseline(
+  { analysis: { compiled }, solution }: Baseline,
+  threshold = downThreshold,
+): readonly string[] {
+  return compiled.model.journeyIds.filter((id) => {
+    const { offeredPerSecond, completed } = outcomeOf(compiled, solution, id);
+    return offeredPerSecond > 0 && completed < threshold;
+  });
 }
 
 export function affectedJourneys(journeys: readonly JourneyConsequence[]): readonly JourneyConsequence[] {
   return journeys
     .filter(({ verdict }) => verdict !== "fine")
-    .sort((first, second) => second.failedPerSecond - first.failedPerSecond);
+    .sort(descending(({ failedPerSecond }) => failedPerSecond));
 }
-
-type Latencies = Pick<JourneyConsequence, "id" | "p99BeforeMs" | "p99AfterMs">;
 
 /** Relative precision of computed percentiles. Smaller changes are ignored. */
 const ROUNDING = 1e-9;
 
 /** Returns the journey whose p99 latency grows by the largest factor. Unbounded latency ranks highest. */
-export function slowestOf(journeys: readonly Latencies[]): Consequence["slowest"] {
-  let slowest: { readonly journey: Latencies; readonly factor: number } | null = null;
-  for (const journey of journeys) {
-    const { p99BeforeMs, p99AfterMs } = journey;
-    if (p99BeforeMs === p99AfterMs) continue;
-    const factor = p99BeforeMs === null || p99AfterMs === null ? Number.POSITIVE_INFINITY : p99AfterMs / p99BeforeMs;
-    if (Math.abs(factor - 1) <= ROUNDING) continue;
-    if (slowest === null || factor > slowest.factor) slowest = { journey, factor };
-  }
-  if (slowest === null) return null;
-  const { id, p99BeforeMs, p99AfterMs } = slowest.journey;
-  return { journey: id, beforeMs: p99BeforeMs, afterMs: p99AfterMs };
+export function slowestOf(journeys: readonly JourneyConsequence[]): Consequence["slowest"] {
+  const factorOf = ({ p99BeforeMs: before, p99AfterMs: after }: JourneyConsequence): number =>
+    before === after ? 1 : before === null || after === null ? Number.POSITIVE_INFINITY : after / before;
+  const slowest = maxBy(
+    journeys.filter((journey) => Math.abs(factorOf(journey) - 1) > ROUNDING),
+    factorOf,
+  );
+  return slowest ? { journey: slowest.id, beforeMs: slowest.p99BeforeMs, afterMs: slowest.p99AfterMs } : null;
 }
 
-/**
- * Compares two latency distributions by mean and variance only. Different distributions are very unlikely to match in
- * both.
- */
-export function isSameDistribution(now: LatencyDistribution | null, earlier: LatencyDistribution | null): boolean {
-  return now?.meanMs === earlier?.meanMs && now?.varianceMs2 === earlier?.varianceMs2;
-}
-
+/** Returns a journey's p99 latency, and the SLOs that it newly misses. */
 function latencyAfter(
-  { distribution, admittedSuccessFraction }: JourneyState,
-  targets: JourneyReport["targets"],
-): { readonly p99Ms: number | null; readonly missedTargets: JourneyConsequence["missedTargets"] } {
-  const levels = targets.map(({ percentile }) => successQuantileLevel(percentile, admittedSuccessFraction));
-  const [p99Ms = null, ...values] =
+  { distribution, successFraction }: ReturnType<typeof outcomeOf>,
+  { targets }: JourneyReport,
+): Pick<JourneyConsequence, "p99AfterMs" | "missedTargets"> {
+  const levels = targets.map(({ percentile }) => successQuantileLevel(percentile, successFraction));
+  const [p99AfterMs = null, ...values] =
     distribution === null ? [] : quantiles(distribution, [0.99, ...levels.map((level) => level ?? 0)]);
   return {
-    p99Ms,
+    p99AfterMs,
     missedTargets: targets.flatMap(({ percentile, ms, met }, index) => {
       const actualMs = levels[index] === null ? null : (values[index] ?? null);
       return met && (actualMs === null || actualMs > ms) ? [{ percentile, ms, actualMs }] : [];

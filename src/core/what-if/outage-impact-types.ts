@@ -33,11 +33,11 @@ export interface Consequence {
   /** Up to 10 nodes with more load, sorted by utilization increase. */
   readonly moreLoaded: readonly LoadedNode[];
   /** Fallback targets that receive more calls during the outage. */
-  readonly fallbacks: readonly { readonly node: string; readonly callsPerSecond: number }[];
+  readonly fallbacks: readonly CallRate[];
   /** Targets of optional calls that now fail more often. Requests succeed without their data. */
-  readonly goneWithout: readonly { readonly node: string; readonly callsPerSecond: number }[];
+  readonly goneWithout: readonly CallRate[];
   /** Targets of async calls and optional publishes that are lost, because no broker keeps them. */
-  readonly dropped: readonly { readonly node: string; readonly callsPerSecond: number }[];
+  readonly dropped: readonly CallRate[];
   /** The next node to saturate, or null if no node has a capacity limit. */
   readonly fullestNext: { readonly node: string; readonly utilization: number } | null;
   /** Messages that queue up until the repair. */
@@ -52,6 +52,11 @@ export interface Consequence {
   readonly recoveryMs: number | null;
   /** Whether `recoveryMs` meets the RTO. Null if either is unknown, and false if recovery isn't automatic. */
   readonly meetsRecoveryTime: boolean | null;
+}
+
+interface CallRate {
+  readonly node: string;
+  readonly callsPerSecond: number;
 }
 
 export interface RecoveryDelay {

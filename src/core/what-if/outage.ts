@@ -9,6 +9,7 @@ import { zoneOutages } from "#src/core/component-api/outage-settings.ts";
 import type { Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 
 /** The extent of an outage: one instance, a whole component, a zone or region, a connection, or a scenario. */
@@ -43,19 +44,18 @@ export function listOutages({ compiled }: PreparedAnalysis): readonly Outage[] {
     ({ serving, node, kind }) => serving !== null && !kind.isContainer && !state.down.has(node.id),
   );
   const spread = spreadZoneOutages(resolved);
-  const zones = resolved.nodes.filter(
-    ({ kind, node, rawSettings }) =>
-      kind.isContainer &&
-      !spread.some(({ target }) => target === node.id) &&
-      // Skip groups that can't fail (they have no repair time).
-      kind.reliability(rawSettings).mttrMinutes > 0 &&
-      components.some((component) => isTargetedBy(state.design, component.node, node.id)),
-  );
+  const zones = resolved.nodes.flatMap(({ kind, node: { id }, rawSettings }) => {
+    if (!kind.isContainer || spread.some(({ target }) => target === id)) return [];
+    // A group without a repair time can't fail.
+    const { mttrMinutes } = kind.reliability(rawSettings);
+    const canFail = mttrMinutes > 0 && components.some(({ node }) => isTargetedBy(state.design, node, id));
+    return canFail ? outageOf("zone", id, mttrMinutes) : [];
+  });
   const connections = resolved.edges.filter(({ edge }) => !state.cutEdges.has(edge.id) && !isDerivedId(edge.id));
   return [
     ...components.flatMap(nodeOutages),
     ...spread,
-    ...zones.map((zone) => totalOutage("zone", zone, true)),
+    ...zones,
     ...connections.map(
       ({ edge }): Outage => ({
         scope: "connection",
@@ -80,52 +80,42 @@ function spreadZoneOutages(resolved: ResolvedDesign): readonly Outage[] {
       const { zone, region } = zoneAndRegion(design, each.node);
       return placements?.has(each.index) !== true && zone === null && region === ownRegion && runsInZones(each);
     });
-    return [
-      {
-        scope: "zone",
-        target,
-        isLeast: true,
-        effects: [{ type: "down", target }],
-        repairMs: mttrMinutes * minuteMs,
-        zoneLosses: losses,
-        withoutZones: unplaced.map(({ node }) => node.id),
-      },
-    ];
+    const withoutZones = unplaced.map(({ node }) => node.id);
+    return [{ ...outageOf("zone", target, mttrMinutes), zoneLosses: losses, withoutZones }];
   });
 }
 
 /** Applies all of a scenario's effects simultaneously, for the duration of the longest one. */
 function scenarioOutage({ id, effects = [] }: Scenario): Outage {
-  const times = effects.map(({ forMs }) => forMs);
-  const longestMs = Math.max(0, ...times.map((ms) => ms ?? Number.POSITIVE_INFINITY));
+  const longestMs = Math.max(...effects.map(({ forMs = Number.POSITIVE_INFINITY }) => forMs));
   return {
     scope: "scenario",
     target: id,
     isLeast: false,
     effects,
-    repairMs: Number.isFinite(longestMs) && longestMs > 0 ? longestMs : null,
+    repairMs: finiteOrNull(longestMs) || null,
   };
 }
 
 function nodeOutages(node: ResolvedNode): readonly Outage[] {
-  const { units } = node.kind.reliability(node.rawSettings);
-  const hasOwnReplicas = !isDerivedId(node.node.id) && replicasPerShardOf(node.settings) > 0;
-  const isOneUnit = (units === 1 && (node.serving?.instances ?? 1) === 1) || failsAsWhole(node);
-  if (isOneUnit && !hasOwnReplicas) return [totalOutage("part", node, true)];
-  const instanceOutage: Outage = {
-    ...totalOutage("instance", node, true),
-    effects: [{ type: "down", target: node.node.id, amount: 1 }],
-  };
-  return [instanceOutage, totalOutage("part", node, false)];
+  const { id } = node.node;
+  const { units, mttrMinutes } = node.kind.reliability(node.rawSettings);
+  const whole = outageOf("part", id, mttrMinutes);
+  const hasOwnReplicas = !isDerivedId(id) && replicasPerShardOf(node.settings) > 0;
+  const isOneUnit = (units === 1 && node.serving?.instances === 1) || failsAsWhole(node);
+  if (isOneUnit && !hasOwnReplicas) return [whole];
+  return [
+    { ...whole, scope: "instance", effects: [{ type: "down", target: id, amount: 1 }] },
+    { ...whole, isLeast: false },
+  ];
 }
 
-function totalOutage(scope: OutageScope, { node, kind, rawSettings }: ResolvedNode, isMinimal: boolean): Outage {
-  const { mttrMinutes } = kind.reliability(rawSettings);
+function outageOf(scope: OutageScope, target: string, mttrMinutes: number): Outage {
   return {
     scope,
-    target: node.id,
-    isLeast: isMinimal,
-    effects: [{ type: "down", target: node.id }],
-    repairMs: mttrMinutes > 0 ? mttrMinutes * minuteMs : null,
+    target,
+    isLeast: true,
+    effects: [{ type: "down", target }],
+    repairMs: mttrMinutes * minuteMs || null,
   };
 }

@@ -1,5 +1,5 @@
 import { upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
@@ -8,55 +8,47 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
-import { computeBacklogs, computeDownstreamDrains } from "./backlog-and-data-loss.ts";
+import { getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
+import { computeBacklogs, computeDownstreamDrains } from "./backlogs.ts";
 import type { Baseline } from "./baseline.ts";
 import type { RecoveryDelay } from "./outage-impact-types.ts";
+import { canceledAfterMs, retriesOf, totalBackoffMs } from "./queue-limits.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
-
-interface Flows {
-  /**
-   * Probabilities of call outcomes, ignoring async calls. Used for traffic with a fixed request rate, which keeps
-   * arriving during an outage.
-   */
-  readonly conditions: OutcomeProbabilities;
-  readonly synchronous: Traffic;
-  /** Traffic at peak load if every retryable attempt times out. */
-  readonly retried: Traffic;
-}
-
-const flowsCache = new WeakMap<Baseline, Flows>();
 
 /**
  * Returns the longest recovery delay after an outage of `forMs`: a request backlog, an open circuit breaker, or a
  * message backlog. Returns null if recovery is immediate.
  */
 export function computeRecoveryDelay(baseline: Baseline, during: SettledCascade, forMs: number): RecoveryDelay | null {
-  const open = findOpenBreakers(baseline, during, forMs);
   const { edges } = during.compiled.resolved;
+  const open = findOpenBreakers(baseline, during, forMs);
   const backlogs = computeBacklogs(baseline, during, forMs);
-  const messages = backlogs.flatMap(({ node, drainMs }): readonly RecoveryDelay[] => {
+  const messages = backlogs.flatMap(({ node, drainMs }): RecoveryDelay | [] => {
     if (drainMs === null) return [];
     // An open circuit breaker blocks the consumer even after the outage ends, so more messages accumulate.
-    const cutOffMs = Math.max(
-      0,
-      ...open
-        .filter(({ edge }) =>
-          [edge, ...upstreamEdges(edges, edge.source)].some(({ source }) => source.node.id === node),
-        )
-        .map(({ openMs }) => openMs),
+    const blocking = open.filter((edge) =>
+      [edge, ...upstreamEdges(edges, edge.source)].some(({ source }) => source.node.id === node),
     );
-    const longer = cutOffMs === 0 ? [] : computeBacklogs(baseline, during, forMs + cutOffMs);
-    return [
-      { node, by: "messages", lastsMs: cutOffMs + (longer.find((item) => item.node === node)?.drainMs ?? drainMs) },
-    ];
+    const blockedMs = Math.max(0, ...blocking.map(openMsOf));
+    const longer = blockedMs === 0 ? [] : computeBacklogs(baseline, during, forMs + blockedMs);
+    return {
+      node,
+      by: "messages",
+      lastsMs: blockedMs + (longer.find((item) => item.node === node)?.drainMs ?? drainMs),
+    };
   });
-  return longestOf([
+  const delays = [
     ...requestBacklogDelays(baseline, during, forMs),
-    ...open.map(({ edge, openMs }): RecoveryDelay => ({ node: edge.target.node.id, by: "breaker", lastsMs: openMs })),
+    ...open.map((edge): RecoveryDelay => ({ node: edge.target.node.id, by: "breaker", lastsMs: openMsOf(edge) })),
     ...messages,
     ...computeDownstreamDrains(baseline, during, backlogs, forMs),
-  ]);
+  ];
+  return longestOf(delays.filter(({ lastsMs }) => lastsMs !== 0));
+}
+
+export function longestOf(delays: readonly RecoveryDelay[]): RecoveryDelay | null {
+  return maxBy(delays, ({ lastsMs }) => lastsMs ?? Number.POSITIVE_INFINITY) ?? null;
 }
 
 /** Returns the time that each node needs to drain queued requests and pending retries. */
@@ -74,19 +66,22 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
   const pendingArrivals = solveTraffic({ ...prepared.model, journeys }, prepared.graph, conditions, 1).arrivals;
   const utilizationOf = (node: number): number =>
     baseline.load / (loadIndependent.saturationLoad[node] ?? Number.POSITIVE_INFINITY);
-  const first = new Set(pending.map(({ node }) => node));
+  const first = new Set(pending.map(({ routine }) => required(compiled.model.routines[routine], "routine").node));
   const upstreamUtilization = Math.max(...[...first].map(utilizationOf));
   return compiled.resolved.nodes.flatMap((node): readonly RecoveryDelay[] => {
     const station = compiled.stationOfNode[node.index] ?? -1;
-    const normal = prepared.unthrottled.arrivals[station] ?? 0;
+    const [pendingRequests = 0, normal = 0] = [pendingArrivals[station], prepared.unthrottled.arrivals[station]];
     const utilization = utilizationOf(node.index);
     // Skip a node that has no backlog to drain, or that was already saturated before the outage.
-    if (!((pendingArrivals[station] ?? 0) > 0 && utilization > 0 && utilization < 1)) return [];
+    if (!(pendingRequests > 0 && utilization > 0 && utilization < 1)) return [];
     const msPerRequest = (1000 * utilization) / (normal * baseline.load);
-    const edges = upstreamEdges(compiled.resolved.edges, node);
+    const retrying = upstreamEdges(compiled.resolved.edges, node).filter(accumulatesRetries);
+    const { queueLimit, queues, patienceMs } = required(compiled.model.stations[station], "station");
     const workMs = Math.min(
-      (pendingArrivals[station] ?? 0) * msPerRequest,
-      maxQueuedWorkMs(baseline, node, edges, msPerRequest),
+      Math.min(pendingRequests, (queueLimit ?? Infinity) * queues) * msPerRequest,
+      patienceMs ?? Infinity,
+      node.serving?.shedAfterMs ?? Infinity,
+      canceledAfterMs(compiled.resolved, node),
     );
     const lastsMs = backlogRecoveryMs({
       workMs,
@@ -94,65 +89,41 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
       waitMs: first.has(node.index) ? workMs : workMs * Math.max(0, 1 - upstreamUtilization / utilization),
       utilization,
       utilizationWithRetries: (utilization * (retried.arrivals[station] ?? 0)) / normal,
-      timeoutMs: Math.min(...edges.filter(accumulatesRetries).map(({ timeoutMs }) => timeoutMs ?? 0)),
+      timeoutMs: Math.min(...retrying.map(({ timeoutMs }) => Number(timeoutMs))),
     });
     return [{ node: node.node.id, lastsMs }];
   });
 }
 
-function longestOf(found: readonly RecoveryDelay[]): RecoveryDelay | null {
-  const msOf = (item: RecoveryDelay | null): number => (item === null ? 0 : (item.lastsMs ?? Number.POSITIVE_INFINITY));
-  return found.reduce<RecoveryDelay | null>((longest, item) => (msOf(item) > msOf(longest) ? item : longest), null);
-}
-
 /** Returns the requests that are still queued or retrying when the outage ends. */
-function pendingVisits(baseline: Baseline, { compiled: compiledDuring, solution }: SettledCascade, forMs: number) {
-  const { resolved, model, callsOfEdge } = baseline.analysis.compiled;
-  const queued = compiledDuring.resolved.nodes.flatMap(({ node, index }) => {
-    const growth = stationResultOf(compiledDuring, solution, index)?.backlogGrowthPerSecond ?? 0;
-    const at = growth > 0 ? resolved.nodeById.get(node.id)?.index : undefined;
-    if (at === undefined) return [];
-    const { visits } = flowsOf(baseline).synchronous;
-    const fraction = (growth * forMs) / 1000 / (baseline.nodes.get(node.id)?.arrivalsPerSecond ?? 0);
-    return model.routines.flatMap((item, routine) =>
-      item.node === at && item.edge === null ? [{ node: at, routine, count: fraction * (visits[routine] ?? 0) }] : [],
-    );
-  });
-  const retrying = compiledDuring.resolved.edges.flatMap((edge) => {
-    const isCut = compiledDuring.state.cutEdges.has(edge.edge.id);
-    if (
-      !(isCut || compiledDuring.state.down.has(edge.target.node.id)) ||
-      edgeCallRate(compiledDuring, solution, edge.index) === 0
-    )
-      return [];
-    const normal = resolved.edges.find((item) => item.edge.id === edge.edge.id);
-    const seconds = Math.min(forMs, retryDurationMs(edge, isCut)) / 1000;
-    if (normal === undefined || seconds === 0) return [];
-    return (callsOfEdge[normal.index] ?? []).map((call) => ({
-      node: normal.target.index,
-      routine: model.calls[call]?.routine ?? -1,
-      count: seconds * (flowsOf(baseline).synchronous.attempts[call] ?? 0),
-    }));
-  });
-  return [...queued, ...retrying].filter(({ count }) => count > 0 && Number.isFinite(count));
-}
-
-/**
- * Returns how long a failing call keeps retrying. A down target fails immediately, and a circuit breaker stops the
- * retries.
- */
-function retryDurationMs(edge: ResolvedEdge, isSilent: boolean): number {
-  const { timeoutMs, backoffMs, jitter, circuitBreaker } = edge;
-  if (circuitBreaker !== null) return 0;
-  const retries = retriesOf(edge);
-  const pausesMs = backoffMs * (2 ** retries - 1) * (jitter ? 0.5 : 1);
-  return (
-    pausesMs + (isSilent ? (retries + 1) * Math.min(timeoutMs ?? TCP_CONNECT_TIMEOUT_MS, TCP_CONNECT_TIMEOUT_MS) : 0)
-  );
-}
-
-export function retriesOf({ retries, retryBudget }: ResolvedEdge): number {
-  return Math.min(retries, retryBudget ?? retries);
+function pendingVisits(baseline: Baseline, { compiled, solution }: SettledCascade, forMs: number) {
+  // The outage is solved on a subgraph, which has its own indexes.
+  const { model, callsOfEdge } = baseline.analysis.compiled;
+  const pending: { readonly routine: number; readonly count: number }[] = [];
+  for (const { node, index } of compiled.resolved.nodes) {
+    const growth = stationResultOf(compiled, solution, index)?.backlogGrowthPerSecond;
+    if (!growth) continue;
+    const seconds = (growth * forMs) / 1000 / Number(baseline.nodes.get(node.id)?.arrivalsPerSecond);
+    for (const [routine, item] of model.routines.entries())
+      if (model.nodeIds[item.node] === node.id && item.edge === null)
+        pending.push({ routine, count: seconds * Number(flowsOf(baseline).synchronous.visits[routine]) });
+  }
+  for (const edge of compiled.resolved.edges) {
+    const isCut = compiled.state.cutEdges.has(edge.edge.id);
+    const isFailing =
+      (isCut || compiled.state.down.has(edge.target.node.id)) && edgeCallRate(compiled, solution, edge.index) > 0;
+    // A circuit breaker stops the retries.
+    if (!isFailing || edge.circuitBreaker !== null) continue;
+    // A down target fails immediately, but a cut connection is silent.
+    const attemptMs = isCut ? Math.min(edge.timeoutMs ?? Infinity, TCP_CONNECT_TIMEOUT_MS) : 0;
+    const seconds = Math.min(forMs, totalBackoffMs(edge, retriesOf(edge)) + (retriesOf(edge) + 1) * attemptMs) / 1000;
+    if (seconds === 0) continue;
+    for (const call of callsOfEdge[model.edgeIds.indexOf(edge.edge.id)] ?? []) {
+      const { routine } = required(model.calls[call], "call");
+      pending.push({ routine, count: seconds * Number(flowsOf(baseline).synchronous.attempts[call]) });
+    }
+  }
+  return pending.filter(({ count }) => count > 0 && Number.isFinite(count));
 }
 
 /** Whether timed-out attempts stay queued while their retries arrive. */
@@ -160,37 +131,27 @@ function accumulatesRetries(edge: ResolvedEdge): boolean {
   return retriesOf(edge) > 0 && edge.timeoutMs !== null && edge.circuitBreaker === null && !edge.cancelOnTimeout;
 }
 
-/** Returns the most work that can be queued at a node, in ms, given its queue limit, load shedding, and timeouts. */
-function maxQueuedWorkMs(
-  baseline: Baseline,
-  node: ResolvedNode,
-  edges: readonly ResolvedEdge[],
-  msPerRequest: number,
-): number {
-  const { model, stationOfNode } = baseline.analysis.compiled;
-  const { queueLimit = null, queues = 1, patienceMs = null } = model.stations[stationOfNode[node.index] ?? -1] ?? {};
-  const limits = [
-    queueLimit === null ? null : queueLimit * queues * msPerRequest,
-    patienceMs,
-    node.serving?.shedAfterMs ?? null,
-    ...edges.map(({ cancelOnTimeout, timeoutMs }) => (cancelOnTimeout ? timeoutMs : null)),
-  ];
-  return Math.min(...limits.filter((ms) => ms !== null));
+interface Flows {
+  /** Probabilities of call outcomes, ignoring async calls. */
+  readonly conditions: OutcomeProbabilities;
+  /** The traffic with a fixed request rate. A fixed number of users wait for responses, so their requests don't accumulate. */
+  readonly synchronous: Traffic;
+  /** Traffic at peak load if every retryable attempt times out. */
+  readonly retried: Traffic;
 }
+
+const flowsCache = new WeakMap<Baseline, Flows>();
 
 function flowsOf(baseline: Baseline): Flows {
   return getOrCreate(flowsCache, baseline, () => {
     const { prepared, compiled } = baseline.analysis;
     const { model, graph } = prepared;
     const conditions = withoutAsyncCalls(model, prepared.conditions);
-    // Skip journeys with a fixed number of users. Each user waits for a response, so requests don't accumulate.
     const journeys = model.journeys.filter(({ closed }) => closed === null);
     const all = copyOutcomes(prepared.conditions);
-    for (const edge of compiled.resolved.edges.filter(accumulatesRetries)) {
-      for (const call of compiled.callsOfEdge[edge.index] ?? []) {
-        if ((model.calls[call]?.retries ?? 0) > 0) all.attempts[call] = 1 + retriesOf(edge);
-      }
-    }
+    for (const edge of compiled.resolved.edges.filter(accumulatesRetries))
+      for (const call of compiled.callsOfEdge[edge.index] ?? [])
+        if (model.calls[call]?.retries) all.attempts[call] = 1 + retriesOf(edge);
     return {
       conditions,
       synchronous: solveTraffic({ ...model, journeys }, graph, conditions, baseline.load),
@@ -199,34 +160,24 @@ function flowsOf(baseline: Baseline): Flows {
   });
 }
 
-interface OpenBreaker {
-  readonly edge: ResolvedEdge;
-  /** The longest time that the breaker stays open after recovery, assuming that its last probe just failed. */
-  readonly openMs: number;
-}
+/** The longest time that a breaker stays open after recovery, assuming that its last probe just failed. */
+const openMsOf = ({ circuitBreaker }: ResolvedEdge): number => required(circuitBreaker, "circuit breaker").openMs;
 
 /** A breaker counts as open if it admits less than this fraction of calls. */
 const openThreshold = 0.5;
 
-/** Returns the circuit breakers that open during an outage of `forMs`. */
+/** Returns the edges whose circuit breakers open during an outage of `forMs`. */
 function findOpenBreakers(
   baseline: Baseline,
   { compiled, solution }: SettledCascade,
   forMs: number,
-): readonly OpenBreaker[] {
-  return solution.breakers.flatMap(({ edge: index, rejectedPerSecond, meanClosedMs }) => {
-    const edge = compiled.resolved.edges[index];
-    // With no traffic or a short outage, the breaker sees too few failures to open.
-    if (edge?.circuitBreaker == null || !(rejectedPerSecond > 0) || meanClosedMs > forMs) return [];
-    const baselineIndex = baseline.analysis.compiled.resolved.edges.findIndex(
-      (candidate) => candidate.edge.id === edge.edge.id,
-    );
-    return isOpen(solution, index) && !isOpen(baseline.solution, baselineIndex)
-      ? [{ edge, openMs: edge.circuitBreaker.openMs }]
-      : [];
-  });
-}
-
-function isOpen({ breakers }: Solution, edge: number): boolean {
-  return breakers.some((breaker) => breaker.edge === edge && breaker.admittedFraction < openThreshold);
+): readonly ResolvedEdge[] {
+  const openIn = ({ breakers }: Solution) =>
+    breakers.filter(({ admittedFraction }) => admittedFraction < openThreshold);
+  const wasOpen = openIn(baseline.solution).map(({ edge }) => baseline.analysis.compiled.model.edgeIds[edge]);
+  // With no traffic or a short outage, the breaker sees too few failures to open.
+  return openIn(solution)
+    .filter(({ rejectedPerSecond, meanClosedMs }) => rejectedPerSecond > 0 && meanClosedMs <= forMs)
+    .flatMap(({ edge }) => compiled.resolved.edges[edge] ?? [])
+    .filter(({ edge, circuitBreaker }) => circuitBreaker !== null && !wasOpen.includes(edge.id));
 }

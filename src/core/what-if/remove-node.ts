@@ -246,12 +246,21 @@ function joinedSettings(
   { settings: last = {} }: DesignEdge,
   calls: ResolvedEdge["calls"],
 ): Settings {
-  const { settings: first = {} } = edge;
   const { condition: _, of: _of, order: _order, targetGroup: _group, ...protection } = last;
-  const { condition, of, order, weight, optional, callsPerTrip, concurrentCalls, work, batch, endsLoop } = first;
-  const flow = { condition, of, order, weight, calls, optional, callsPerTrip, concurrentCalls, work, batch, endsLoop };
-  const configured = Object.entries({ ...flow, targetGroup: first["targetGroup"] }).filter(
-    (entry): entry is [string, NonNullable<(typeof entry)[1]>] => entry[1] !== undefined,
-  );
-  return { ...protection, ...Object.fromEntries(configured), ...(mode === "asynchronous" && { mode }) };
+  const flow = Object.entries(edge.settings ?? {}).filter(([key]) => flowSettings.includes(key));
+  return { ...protection, ...Object.fromEntries(flow), calls, ...(mode === "asynchronous" && { mode }) };
 }
+
+const flowSettings = [
+  "condition",
+  "of",
+  "order",
+  "weight",
+  "optional",
+  "callsPerTrip",
+  "concurrentCalls",
+  "work",
+  "batch",
+  "endsLoop",
+  "targetGroup",
+];

@@ -2,9 +2,10 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { checkedDependencies } from "#src/core/compile/link/deep-health-checks.ts";
 import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
 import type { Catalog, ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, descending } from "#src/core/util/collections.ts";
 import type { SaturatedNode } from "./outage-impact-types.ts";
 import { evaluateVariant, type Variant } from "./variant.ts";
 
@@ -45,7 +46,7 @@ export function settleCascade(
     );
     const affected = loads.filter(({ id }) => overloaded.has(id) || causes.has(id));
     for (const { id: node, demandUtilization: utilization, blockedBy } of affected.sort(
-      (a, b) => b.demandUtilization - a.demandUtilization,
+      descending((load) => load.demandUtilization),
     )) {
       if (wasSaturated(node) || saturated.has(node)) continue;
       saturated.set(node, {
@@ -57,7 +58,7 @@ export function settleCascade(
         ...definedFields({ blockedBy }),
       });
     }
-    const dropped = droppedEdges(compiled, compiled.state, overloaded);
+    const dropped = droppedEdges(compiled, overloaded);
     if (dropped.length === 0) return { variant, compiled, solution, saturated: [...saturated.values()] };
     for (const { target } of dropped) {
       const entry = saturated.get(target.node.id);
@@ -85,8 +86,8 @@ export function withFailures(
 /** Returns the growth rate of each queue that grows without bound, by node ID. */
 function findOverloadedNodes(compiled: CompiledDesign, solution: Solution): ReadonlyMap<string, number> {
   const found = compiled.resolved.nodes.flatMap(({ node, index }) => {
-    const station = solution.stations[compiled.stationOfNode[index] ?? -1];
-    return station !== undefined && station.backlogGrowthPerSecond > minGrowthFraction * station.arrivalsPerSecond
+    const station = stationResultOf(compiled, solution, index);
+    return station && station.backlogGrowthPerSecond > minGrowthFraction * station.arrivalsPerSecond
       ? [[node.id, station.backlogGrowthPerSecond] as const]
       : [];
   });
@@ -98,15 +99,14 @@ function findOverloadedNodes(compiled: CompiledDesign, solution: Solution): Read
  * or because their checks include an overloaded dependency and they don't fail open.
  */
 function droppedEdges(
-  { resolved }: CompiledDesign,
-  { down, cutEdges }: ScenarioState,
+  { resolved, state: { down, cutEdges } }: CompiledDesign,
   overloaded: ReadonlyMap<string, number>,
 ): readonly ResolvedEdge[] {
   const { outgoing, design } = resolved;
   const failsCheck = (edge: ResolvedEdge): boolean =>
     checkedDependencies(resolved, edge).some(({ target }) => overloaded.has(target.node.id));
   return outgoing.flatMap((edges) => {
-    const [source] = edges.map((edge) => edge.source);
+    const source = edges[0]?.source;
     if (source === undefined || source.kind.detectionMs(source.rawSettings) === null) return [];
     const working = edges.filter(
       (edge) => edge.condition !== "fallback" && !down.has(edge.target.node.id) && !cutEdges.has(edge.edge.id),

@@ -1,9 +1,9 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
+import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, runToEnd, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
@@ -103,14 +103,10 @@ export function* assessOutages(
   const { nodes, design } = resolved;
   const sources = new Set([...design.journeys.values()].map(({ source }) => source));
   // Skip nodes where a journey starts, because removing one also removes its traffic.
-  const removalCandidates = withSpared
-    ? nodes.filter(({ kind, node }) => {
-        const isSelected = outages.length === allOutages.length || targetIds.has(node.id);
-        return (
-          isSelected && !isDerivedId(node.id) && !kind.isContainer && kind.role !== "source" && !sources.has(node.id)
-        );
-      })
-    : [];
+  const removalCandidates = nodes.filter(({ kind, node: { id } }) => {
+    const isSelected = withSpared && (outages.length === allOutages.length || targetIds.has(id));
+    return isSelected && !isDerivedId(id) && !kind.isContainer && kind.role !== "source" && !sources.has(id);
+  });
   const total = outages.length + removalCandidates.length;
   const outageCache = new OutageCache(baseline);
   const found = new Map<Outage, Consequence>();
@@ -175,21 +171,11 @@ function selectBusiestOutages(
   if (outages.length <= limit) return outages;
   const rates = new Map(report.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
   for (const { id, arrivalsPerSecond } of report.nodes) rates.set(id, arrivalsPerSecond);
-  addContainerRates(rates, analysis.compiled.resolved);
-  const rateOf = ({ scope, target, zoneLosses }: Outage): number =>
-    scope === "scenario" || zoneLosses !== undefined ? Number.POSITIVE_INFINITY : (rates.get(target) ?? 0);
-  const chosen = new Set(
-    [...outages]
-      .sort((first, second) => (rateOf(first) === rateOf(second) ? 0 : rateOf(second) - rateOf(first)))
-      .slice(0, limit),
-  );
-  return outages.filter((outage) => chosen.has(outage));
-}
-
-/** Adds each node's traffic to the zones and regions that contain it. */
-function addContainerRates(rates: Map<string, number>, { nodes, design }: ResolvedDesign): void {
-  for (const { node, kind } of nodes) {
-    if (kind.isContainer) continue;
+  const { nodes, design } = analysis.compiled.resolved;
+  for (const { node } of nodes.filter(({ kind }) => !kind.isContainer))
     for (const { id } of containersOf(design.nodes, node)) addTo(rates, id, rates.get(node.id) ?? 0);
-  }
+  const rateOf = ({ scope, target, zoneLosses }: Outage): number =>
+    scope === "scenario" || zoneLosses !== undefined ? Number.MAX_VALUE : (rates.get(target) ?? 0);
+  const chosen = new Set(outages.toSorted(descending(rateOf)).slice(0, limit));
+  return outages.filter((outage) => chosen.has(outage));
 }

@@ -2,6 +2,7 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
+import { journeysDownAtBaseline } from "#src/core/what-if/journey-impact.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { OutageCache } from "#src/core/what-if/outage-cache.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
@@ -21,8 +22,8 @@ export function solveOutages(
 ): ReturnType<StructuralRule["check"]> {
   const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
   const outageCache = once(() => new OutageCache(baseline()));
-  const isFailing = (journey: string): boolean =>
-    (baseline().journeys.get(journey)?.successFraction ?? 1) <= minErrorRate;
+  const failing = once(() => journeysDownAtBaseline(baseline(), minErrorRate));
+  const isFailing = (journey: string): boolean => failing().includes(journey);
   return searchIfNeeded(
     outages.map((outage) => () => {
       // If the journeys that the outage can affect already fail, it can't fail more requests.
