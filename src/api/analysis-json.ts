@@ -3,9 +3,8 @@ import { analyzeGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { reportTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { withHandledBy } from "#src/core/editing/journeys/guessed-routes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { intervalReport } from "#src/core/uncertainty/intervals/interval-report.ts";
+import { intervalReport } from "#src/core/uncertainty/interval-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { askQuestions } from "./ask-questions.ts";
 import { measurementsField } from "./prepare.ts";
@@ -23,7 +22,7 @@ const maxVerifiedSize = 2000;
 export function analysisJson(state: SolvedState, shown: AnalysisReport, source: object): Analysis {
   const { design } = state;
   const intervals = intervalReport(state);
-  const likely = runToEnd(likelyRanges(state, { shown }));
+  const likely = likelyRanges(state, { shown });
   return {
     ...withHandledBy(design, shown),
     warnings: allWarnings(source, shown),

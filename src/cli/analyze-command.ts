@@ -36,7 +36,7 @@ import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.t
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { descending, runToEnd } from "#src/core/util/collections.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, inSentence } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
@@ -158,7 +158,7 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
         `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
     );
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
-  const likely = runToEnd(likelyRanges(state, { shown: report, skipsUnscaled: true }));
+  const likely = likelyRanges(state, { shown: report, isForText: true });
   const budget = formatBudgetStatus(design, report);
   lines.push(
     `${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`,

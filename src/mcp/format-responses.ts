@@ -25,7 +25,7 @@ import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikelyLines } from "#src/core/metrics/text/likely-text.ts";
 import { listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
@@ -87,7 +87,7 @@ export function formatAnalysisResponse(
   const state = solvedStateOf(design, options);
   const shown = refinedReport(state);
   const report = withOfferedFixes(shown, offeredFixes(state, shown));
-  const likely = runToEnd(likelyRanges(state, { shown: report }));
+  const likely = likelyRanges(state, { shown: report });
   const context = { design, catalog, report, likely, whatIf: null, whatIfEffects: [], writtenOn: "" };
   const entries = listedRisks(report.risks);
   const top = entries.slice(0, keyRisks(context).length);

@@ -3,7 +3,6 @@ import { catalog } from "#library/catalog.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
 /** A queue whose delivery delay is longer than its visibility timeout. */
@@ -65,9 +64,7 @@ test.each([0, 1, 2])("the dispatch rate of Cloud Tasks limits its %i consumers, 
   expect(report.journeys[0]?.latencyMs.mean).toBeCloseTo(30, 3);
   expect(simulated.journeys[0]?.latencyMs.mean?.value).toBeCloseTo(30, 3);
   expect(node("q").backlogGrowthPerSecond).toBeCloseTo(15, 6);
-  expect(
-    runToEnd(likelyRanges({ design: designOf(text), catalog, analysis, report, whatIfEffects: [] })).overloadChance,
-  ).toBe(0);
+  expect(likelyRanges({ design: designOf(text), catalog, analysis, report, whatIfEffects: [] }).overloadChance).toBe(0);
   for (const id of workers) {
     expect(node(id).arrivalsPerSecond).toBeCloseTo(10 / count, 6);
     // At least 1,000 Poisson deliveries are expected, so 10% is three standard deviations.

@@ -10,13 +10,13 @@ import { describeLoadInRange } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { getOrCreate, runToEnd } from "#src/core/util/collections.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
 
-const rangesOf = (...args: Parameters<typeof solve>) => runToEnd(likelyRanges(solve(...args)));
+const rangesOf = (...args: Parameters<typeof solve>) => likelyRanges(solve(...args));
 
 /** Builds a chain of M/M/1 queues that serve 100 req/s, with every input set. */
 function chain(journey: object, ...services: readonly Record<string, object>[]): Design {
@@ -172,7 +172,7 @@ describe("defaults", () => {
 
   test("a faster CPU doesn't lift a disk limit", () => {
     const state = solve(sketchFrom("producers writes 100/s -> kafka x3: 1 MB messages"));
-    const { maxPerSecond } = runToEnd(likelyRanges(state));
+    const { maxPerSecond } = likelyRanges(state);
     const disk = state.report.nodes
       .flatMap(({ resources = [] }) => resources)
       .find(({ resource }) => resource === "disk");
@@ -185,7 +185,7 @@ describe("defaults", () => {
     const factor = (1 + 0.0125 * Number(exactness?.typicalErrorPercent)) ** 1.2816;
     expect(factor).toBeGreaterThan(1.02);
     expectRange(
-      runToEnd(likelyRanges(state)).p99Ms,
+      likelyRanges(state).p99Ms,
       [1 / factor, factor].map((each) => each * Number(latencyMs?.p99)),
     );
   });
@@ -223,7 +223,7 @@ describe("auto-sized counts", () => {
 
   test("an uncertain capacity widens the cost instead of max throughput", () => {
     const state = solve(sketch(12_000));
-    const [auto, fixed] = [runToEnd(likelyRanges(state)), rangesOf(sketch(12_000, "api x9"))];
+    const [auto, fixed] = [likelyRanges(state), rangesOf(sketch(12_000, "api x9"))];
     const limit = Number(maxThroughputOf(state.report));
     expectRange(auto.maxThroughputPerSecond, [limit, limit], 0.2);
     expect([auto.overloadChance, describeLoadInRange(state.report, auto)]).toEqual([0, ""]);
@@ -297,7 +297,7 @@ describe("auto-sized counts", () => {
 
 test("a journey's availability and success ratio each have their own range", () => {
   const state = solve(fileAt("src/io/templates/rpc-services.plimsoll.json"));
-  const { journeys } = runToEnd(likelyRanges(state));
+  const { journeys } = likelyRanges(state);
   const order = itemById(state.report.journeys, "order");
   const { availability, answeredRatio } = itemById(journeys, "order") ?? {};
   expect(order?.availability).toBeGreaterThan(Number(answeredRatio?.[1]));
@@ -334,7 +334,7 @@ test.each([
 test("other journeys and bands don't change the ranges, and a band passes through them", () => {
   const design = realistic("food");
   const { journeys, ...headline } = rangesOf(design);
-  const all = runToEnd(likelyRanges(solve(design), { journeys: [...design.journeys.keys()], withBands: true }));
+  const all = likelyRanges(solve(design), { journeys: [...design.journeys.keys()], withBands: true });
   expect(all).toMatchObject(headline);
   expect(all.journeys.slice(0, journeys.length)).toMatchObject(journeys);
   // More load never makes a queue faster. Overloaded samples drop out, which lowers the end by a few percent.
@@ -351,8 +351,7 @@ test.each([
   ["an overloaded design", sketchFrom("users 5k/s -> api x2 -> postgres")],
   ["a fixed number of users", chain({ ratePerSecond: undefined, users: 400, thinkTimeMs: 4000 }, ranged)],
 ])("at a low load, the band of %s is close to the range at that load", (_, design) => {
-  const { load = 0, p99Ms = [] } =
-    runToEnd(likelyRanges(solve(design), { withBands: true })).journeys[0]?.band?.[1] ?? {};
+  const { load = 0, p99Ms = [] } = likelyRanges(solve(design), { withBands: true }).journeys[0]?.band?.[1] ?? {};
   // The band is interpolated here, and each solved end may be 10% off.
   expectRange(rangesOf(design, load).p99Ms, p99Ms, 0.15);
   expect(p99Ms).toHaveLength(2);

@@ -7,7 +7,6 @@ import { costMeasure, latencyMeasure, throughputMeasure } from "#src/core/uncert
 import { seededSamples, solveWith } from "#src/core/uncertainty/samples.ts";
 import { sampleQuantile } from "#src/core/uncertainty/sampling.ts";
 import { uncertainInputs } from "#src/core/uncertainty/uncertain-inputs.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { bySize, range } from "../support/sample-size.ts";
 import { solve } from "../support/solved-state.ts";
@@ -24,7 +23,7 @@ test("ranges are close to those from solving every sample", () => {
       ...each,
       exactness: { ...each.exactness, typicalErrorPercent: 0 },
     }));
-    const likely = runToEnd(likelyRanges({ ...state, report: { ...state.report, journeys } }));
+    const likely = likelyRanges({ ...state, report: { ...state.report, journeys } });
     const journey = journeys.find(({ id }) => id === likely.journeys[0]?.id);
     if (journey === undefined) throw new Error(likely.note);
     const [throughput, latency] = [throughputMeasure(state), latencyMeasure(state, journey)];
@@ -63,7 +62,7 @@ test.each(generatedDesigns(bySize({ small: 6, full: 60 })))(
   "the ranges of $id contain its central values",
   ({ open }) => {
     const state = solve(open());
-    const likely = runToEnd(likelyRanges(state));
+    const likely = likelyRanges(state);
     expect(likely.note).toBeUndefined();
     const pairs = [
       [likely.maxPerSecond, throughputMeasure(state).central] as const,

@@ -9,13 +9,12 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { solve } from "./solved-state.ts";
 
 /** Capacity questions need the likely ranges, which are slow. */
 export function questionsOf(design: Design, withCapacity = false): readonly Question[] {
   const state = solve(design);
-  return askQuestions(state, withCapacity ? runToEnd(likelyRanges(state)) : { inputs: [] });
+  return askQuestions(state, withCapacity ? likelyRanges(state) : { inputs: [] });
 }
 
 /** Applies text with the library's `edit`, which may note only the guesses that follow from it. */

@@ -15,7 +15,6 @@ export function applyVariations(design: Design, variations: readonly Variation[]
   const nodes = new Map(design.nodes);
   const edges = new Map(design.edges);
   const journeys = new Map(design.journeys);
-  const changedNodes = new Set<string>();
   let { requirements } = design;
   for (const { input, value } of variations) {
     const { of, id, setting } = input;
@@ -27,15 +26,13 @@ export function applyVariations(design: Design, variations: readonly Variation[]
       const kind = setting === "capacityPerSecond" ? catalog.get(node.kind) : undefined;
       const varied = kind ? withCapacity(kind, design.nodes.get(id)?.settings, value) : { [setting]: value };
       nodes.set(id, { ...node, settings: { ...node.settings, ...varied } });
-      changedNodes.add(id);
     }
     if (edge !== undefined) edges.set(id, { ...edge, settings: { ...edge.settings, [setting]: value } });
     if (journey !== undefined) journeys.set(id, { ...journey, [setting]: value });
   }
-  for (const id of changedNodes) {
-    const before = design.nodes.get(id);
-    const after = nodes.get(id);
-    if (before !== undefined && after !== undefined) nodes.set(id, withConsistentLatency(before, after, catalog));
+  for (const [id, before] of design.nodes) {
+    const after = nodes.get(id) ?? before;
+    if (after !== before) nodes.set(id, withConsistentLatency(before, after, catalog));
   }
   // A varied call count scales the routes' calls over that connection too.
   return mapListedCalls({ ...design, nodes, edges, journeys, requirements }, ({ calls }) =>

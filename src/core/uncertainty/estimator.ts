@@ -24,7 +24,7 @@ export interface EstimatorModel {
   readonly state: SolvedState;
   readonly inputs: readonly UncertainInput[];
   readonly limits: readonly ResourceLimit[];
-  /** By term: a resource's key, `rate`, `cost`, or `latency`, `failures`, or `outages` and a journey's ID. */
+  /** By term: a resource's key, `rate`, `cost`, or `latency`, `availability`, or `answeredRatio` and a journey's ID. */
   readonly effects: ReadonlyMap<string, readonly MeasuredEffect[]>;
   /** Returns the standard deviation of the logarithm of the solver's latency for a journey. */
   solverError(journey: string): number;
@@ -58,11 +58,12 @@ export class Estimator {
   readonly #samples: Samples;
   readonly #inputs = new Map<QuantityKey, UncertainInput>();
   readonly #utilizations = new Map<ResourceLimit, Float64Array>();
-  readonly #scales = new Map<UncertainInput | undefined, Float64Array>();
+  readonly #ones: Float64Array;
 
   constructor(model: EstimatorModel, samples: Samples) {
     this.#model = model;
     this.#samples = samples;
+    this.#ones = this.#column(1);
     for (const input of model.inputs.filter(isEstimated))
       for (const quantity of input.of === "edge" ? ["network" as const] : input.scales)
         this.#inputs.set(`${input.id} ${quantity}`, input).set(`${replicaSetId(input.id)} ${quantity}`, input);
@@ -205,10 +206,7 @@ export class Estimator {
   }
 
   /** Returns the fraction of a journey's requests that fail. Only the outages among the causes are estimated. */
-  failures(
-    term: string,
-    { cutSets, availability, answeredRatio }: Pick<JourneyReport, "cutSets" | "availability" | "answeredRatio">,
-  ): Sampled {
+  failures(term: string, { cutSets, availability, answeredRatio }: JourneyReport): Sampled {
     const causes = cutSets.map(({ nodes, copies = [], shareOfDowntime: share }) => ({
       share,
       scales: nodes.map((node): Sampled => {
@@ -297,11 +295,9 @@ export class Estimator {
   }
 
   #scalesOf(input: UncertainInput | undefined): Float64Array {
-    return getOrCreate(this.#scales, input, () => {
-      const values = input && this.#samples.values(input);
-      if (!input || !values) return this.#column(input ? scaleAt(input, input.value) : 1);
-      return getOrCreate(scalesByValues, values, () => values.map((value) => scaleAt(input, value)));
-    });
+    const values = input && this.#samples.values(input);
+    if (!input || !values) return this.#ones;
+    return getOrCreate(scalesByValues, values, () => values.map((value) => scaleAt(input, value)));
   }
 
   #column(value: number): Float64Array {
@@ -311,11 +307,7 @@ export class Estimator {
   #measured(term: string): Sampled {
     const effects = (this.#model.effects.get(term) ?? []).map(({ input, at }): Sampled => {
       const values = this.#samples.values(input);
-      const central = at(input.value);
-      return (sample) => {
-        const value = values?.[sample] ?? input.value;
-        return value === input.value ? central : at(value);
-      };
+      return (sample) => at(values?.[sample] ?? input.value);
     });
     return effects.length === 0 ? one : (sample) => effects.reduce((all, each) => all * each(sample), 1);
   }

@@ -5,74 +5,72 @@ import type { JourneyRanges, LikelyRange } from "#src/core/results/likely-ranges
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { clamp, finiteOrNull } from "#src/core/util/numbers.ts";
 import { Estimator, type EstimatorModel, isJourneyOverloaded } from "./estimator.ts";
-import { failureMeasure, latencyMeasure, latencyOf, type Measure, outageMeasure, resultOf } from "./measures.ts";
+import { failureMeasure, latencyMeasure, latencyOf, type Measure, resultOf } from "./measures.ts";
 import { inputsAffecting } from "./rank-inputs.ts";
 import { one, type Samples } from "./samples.ts";
 import { sampleQuantile } from "./sampling.ts";
 import { around, including, rangeOfEstimates, type SolvedRange, solveRange } from "./solve-range.ts";
 
-/** `shown` is the journey as the user sees it, which a simulation may have refined. */
-export function* journeyRanges(
+interface JourneyOptions {
+  /** The journey as the user sees it, which a simulation may have refined. */
+  readonly shown: JourneyReport;
+  readonly withBand: boolean;
+  readonly isForText: boolean;
+}
+
+export function journeyRanges(
   model: EstimatorModel,
   samples: Samples,
   journey: JourneyReport,
-  shown: JourneyReport,
-  withBand: boolean,
-): Generator<undefined, JourneyRanges, undefined> {
+  { shown, withBand, isForText }: JourneyOptions,
+): JourneyRanges {
   const { state } = model;
   const latency = latencyMeasure(state, journey);
   const isOverloaded = isStalled(journey) || isJourneyOverloaded(state, journey);
   const inputs = inputsAffecting(model, latency, ({ setting }) =>
     isOverloaded ? -1 : setting === "variability" ? 0.05 : 0,
   );
-  const p99 = yield* solveRange(model, samples, latency, inputs);
-  const targets: JourneyRanges["targets"][number][] = [];
-  for (const { percentile } of journey.targets) {
+  const p99 = solveRange(model, samples, latency, inputs);
+  const targets = journey.targets.map(({ percentile }) => {
     const measure = latencyMeasure(state, journey, percentile);
-    const { range } = percentile === 99 ? p99 : yield* solveRange(model, samples, measure, inputs);
-    targets.push({ percentile, actualMs: around(range, measure, latencyOf(shown, percentile)) });
-  }
-  const failures = isOverloaded ? null : yield* failureRange(model, samples, journey, p99);
-  const outages = isOverloaded ? null : yield* fractionRange(model, samples, outageMeasure(journey));
-  const complementOf = (range: LikelyRange | null, field: "availability" | "answeredRatio"): LikelyRange | null => {
-    const complement = (failing: number): number => clamp(1 - failing + shown[field] - journey[field], 0, 1);
-    return including(range && [complement(range[1]), complement(range[0])], shown[field]);
+    const { range } = percentile === 99 ? p99 : solveRange(model, samples, measure, inputs);
+    return { percentile, actualMs: around(range, measure, latencyOf(shown, percentile)) };
+  });
+  const successRange = (
+    metric: "availability" | "answeredRatio",
+    solved: SolvedRange["solved"],
+  ): LikelyRange | null => {
+    if (isOverloaded) return null;
+    const range = failureRange(model, samples, journey, failureMeasure(journey, metric), solved);
+    const complement = (failing: number): number => clamp(1 - failing + shown[metric] - journey[metric], 0, 1);
+    return including(range && [complement(range[1]), complement(range[0])], shown[metric]);
   };
   return {
     id: journey.id,
     p99Ms: around(p99.range, latency, latencyOf(shown, 99)),
     overloadChance: p99.unbounded,
-    availability: complementOf(outages, "availability"),
-    answeredRatio: complementOf(failures, "answeredRatio"),
+    availability: isForText ? null : successRange("availability", [[], []]),
+    answeredRatio: successRange("answeredRatio", p99.solved),
     targets,
     ...(withBand && { band: p99.range === null ? [] : bandOf(model, samples, journey, p99) }),
   };
 }
 
-function* fractionRange(
+/** Covers both causes of failed requests: outages, and the timeouts and rejections of the samples in `solved`. */
+function failureRange(
   model: EstimatorModel,
   samples: Samples,
+  journey: JourneyReport,
   measure: Measure,
-): Generator<undefined, LikelyRange | null, undefined> {
+  solved: SolvedRange["solved"],
+): LikelyRange | null {
   if (measure.central === 0) return [0, 0];
   const inputs = inputsAffecting(model, measure, () => 0.05);
   // Downtime is proportional to failure rates, so defaults alone need no solving.
   const isLinear = inputs.every(({ basis, scales }) => basis === "default" && !scales.includes("repairs"));
-  return (yield* solveRange(model, samples, measure, isLinear ? [] : inputs)).range;
-}
-
-/** Covers both causes of failed requests: outages, and the timeouts and rejections of the slow samples. */
-function* failureRange(
-  model: EstimatorModel,
-  samples: Samples,
-  journey: JourneyReport,
-  latency: SolvedRange,
-): Generator<undefined, LikelyRange | null, undefined> {
-  const measure = failureMeasure(journey);
-  if (measure.central === 0) return [0, 0];
-  let range = yield* fractionRange(model, samples, measure);
-  for (const variants of latency.solved.filter(({ length }) => length > 0)) {
-    const successes = variants.map(({ variant }) => resultOf(variant, journey.id)?.successFraction ?? 1);
+  let { range } = solveRange(model, samples, measure, isLinear ? [] : inputs);
+  for (const variants of solved.filter(({ length }) => length > 0)) {
+    const successes = variants.map(({ variant }) => resultOf(variant, journey.id).successFraction);
     range = including(range, 1 - journey.availability * sampleQuantile(successes, 0.5));
   }
   return range;

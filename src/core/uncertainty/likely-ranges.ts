@@ -3,7 +3,7 @@ import { limitsOf, maxThroughputOf, peakRateOf } from "#src/core/metrics/headlin
 import { sortWorstFirst } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport, JourneyReport, Limits } from "#src/core/results/analysis-report.ts";
-import type { JourneyRanges, LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import type { LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
@@ -12,14 +12,7 @@ import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { Estimator, type EstimatorModel } from "./estimator.ts";
 import { journeyRanges } from "./journey-ranges.ts";
 import { measureEffects, planProbes } from "./measure-effects.ts";
-import {
-  costMeasure,
-  failureMeasure,
-  latencyMeasure,
-  outageMeasure,
-  rateMeasure,
-  throughputMeasure,
-} from "./measures.ts";
+import { costMeasure, failureMeasure, latencyMeasure, rateMeasure, throughputMeasure } from "./measures.ts";
 import { omittedRanges, tooLarge } from "./omitted-ranges.ts";
 import { inputsAffecting, rankInputs, type WeightedMeasure } from "./rank-inputs.ts";
 import { resourceLimitsOf, withGrowth } from "./resource-limits.ts";
@@ -34,8 +27,8 @@ export interface LikelyOptions {
   readonly journeys?: readonly string[];
   /** Adds a load curve's band for `journeys` and the worst ones. */
   readonly withBands?: boolean;
-  /** Leaves out `maxPerSecond` if auto-sizing sets it apart from the displayed max throughput. */
-  readonly skipsUnscaled?: boolean;
+  /** Leaves out the ranges that text doesn't show: `availability`, and `maxPerSecond` if auto-sizing affects it. */
+  readonly isForText?: boolean;
 }
 
 const sampleCount = 1000;
@@ -44,26 +37,16 @@ const sampleCount = 1000;
 const [maxProbedNodes, maxSteps] = [4000, 4e8];
 const maxSloJourneys = 8;
 
-/** Computes the likely range of each key metric at the report's load. Yields after each solved sample. */
-export function* likelyRanges(
-  state: SolvedState,
-  options: LikelyOptions = {},
-): Generator<undefined, LikelyRanges, undefined> {
+/** Computes the likely range of each key metric at the report's load. */
+export function likelyRanges(state: SolvedState, options: LikelyOptions = {}): LikelyRanges {
   const omitted = omittedRanges(state.design, state.report);
-  if (omitted !== null) return omitted;
-  const [budget, steps] = [new WorkBudget(maxSteps), computeRanges(state, options)];
-  for (;;) {
-    const step = budget.run(() => steps.next());
-    if (step === undefined) return tooLarge;
-    if (step.done === true) return step.value;
-    yield;
-  }
+  return omitted ?? new WorkBudget(maxSteps).run(() => computeRanges(state, options)) ?? tooLarge;
 }
 
-function* computeRanges(
+function computeRanges(
   state: SolvedState,
-  { shown = state.report, journeys: requested = [], withBands = false, skipsUnscaled = false }: LikelyOptions,
-): Generator<undefined, LikelyRanges, undefined> {
+  { shown = state.report, journeys: requested = [], withBands = false, isForText = false }: LikelyOptions,
+): LikelyRanges {
   const { report, design } = state;
   const inputs = uncertainInputs(state);
   if (planProbes(inputs).length * design.nodes.size > maxProbedNodes) return tooLarge;
@@ -73,31 +56,26 @@ function* computeRanges(
   );
   const cost = costMeasure(state);
   const samples = seededSamples(sampleCount);
-  const analytic = yield* modelOf(state, inputs, [...worst, ...withSlos, ...requested]);
+  const analytic = modelOf(state, inputs, [...worst, ...withSlos, ...requested]);
   const model = { ...analytic, limits: withGrowth(state, analytic.limits), solverError: solverErrorsOf(shown) };
   // Max throughput depends on the load only through the counts, and so may its range.
   const peakLoad = report.withScaling ? (design.sizingLoad ?? 1) : 1;
   const peak = report.load === peakLoad ? null : reportAt(state.analysis, peakLoad, { pathsOf: [], isTrial: true });
-  const atPeak = peak === null ? analytic : yield* modelOf({ ...state, report: peak }, inputs, withSlos);
+  const atPeak = peak === null ? analytic : modelOf({ ...state, report: peak }, inputs, withSlos);
   const scaled = limitsOf(shown) === shown ? undefined : report.withScaling;
   const limited = scaled ? scaledModel(atPeak, scaled) : atPeak;
-  const maxPerSecond =
-    scaled && skipsUnscaled ? null : yield* throughputRange(atPeak, samples, atPeak.state.report, shown, shown);
-  const maxThroughputPerSecond = scaled ? yield* throughputRange(limited, samples, scaled, shown) : maxPerSecond;
-  const costs = yield* solveRange(
-    model,
-    samples,
-    cost,
-    inputsAffecting(analytic, cost, () => 0.05),
+  const maxPerSecond = scaled && isForText ? null : throughputRange(atPeak, samples, atPeak.state.report, shown, shown);
+  const maxThroughputPerSecond = scaled ? throughputRange(limited, samples, scaled, shown) : maxPerSecond;
+  const costInputs = inputsAffecting(analytic, cost, () => 0.05);
+  const monthlyCost = around(solveRange(model, samples, cost, costInputs).range, cost);
+  const covered = activeJourneys(report, [...worst, ...withSlos.slice(0, maxSloJourneys), ...requested]);
+  const journeys = covered.map((journey) =>
+    journeyRanges(model, samples, journey, {
+      shown: itemById(shown.journeys, journey.id) ?? journey,
+      withBand: withBands && [...worst, ...requested].includes(journey.id),
+      isForText,
+    }),
   );
-  const monthlyCost = around(costs.range, cost);
-  const journeys: JourneyRanges[] = [];
-  for (const journey of activeJourneys(report, [...worst, ...withSlos.slice(0, maxSloJourneys), ...requested])) {
-    const withBand = withBands && [...worst, ...requested].includes(journey.id);
-    journeys.push(
-      yield* journeyRanges(model, samples, journey, itemById(shown.journeys, journey.id) ?? journey, withBand),
-    );
-  }
 
   const [slowest, leastAvailable] = worst.map((id) => itemById(report.journeys, id ?? ""));
   const { p99Ms = null, overloadChance = 0 } = itemById(journeys, slowest?.id ?? "") ?? {};
@@ -114,7 +92,12 @@ function* computeRanges(
     p99Ms && slowest && { metric: "p99Ms", model, measure: latencyMeasure(state, slowest), weight: 0.25 },
     monthlyCost && { metric: "monthlyCost", model, measure: cost, weight: 0.5 },
     answeredRatio &&
-      leastAvailable && { metric: "availability", model, measure: failureMeasure(leastAvailable), weight: 0.01 },
+      leastAvailable && {
+        metric: "availability",
+        model,
+        measure: failureMeasure(leastAvailable, "answeredRatio"),
+        weight: 0.01,
+      },
   ];
   const ranked = rankInputs(
     model,
@@ -133,19 +116,19 @@ function activeJourneys({ journeys }: AnalysisReport, ids: JourneyIds): readonly
     .filter(({ offeredPerSecond }) => offeredPerSecond > 0);
 }
 
-function* modelOf(
-  state: SolvedState,
-  inputs: readonly UncertainInput[],
-  ids: JourneyIds,
-): Generator<undefined, EstimatorModel, undefined> {
+function modelOf(state: SolvedState, inputs: readonly UncertainInput[], ids: JourneyIds): EstimatorModel {
   const model = { state, inputs, limits: resourceLimitsOf(state), solverError: solverErrorsOf(state.report) };
   const journeys = activeJourneys(state.report, ids);
   const measures = [
     rateMeasure(state),
     costMeasure(state),
-    ...journeys.flatMap((each) => [latencyMeasure(state, each), failureMeasure(each), outageMeasure(each)]),
+    ...journeys.flatMap((each) => [
+      latencyMeasure(state, each),
+      failureMeasure(each, "answeredRatio"),
+      failureMeasure(each, "availability"),
+    ]),
   ];
-  return { ...model, effects: yield* measureEffects(model, planProbes(inputs), measures) };
+  return { ...model, effects: measureEffects(model, measures) };
 }
 
 /** Returns the model for a limit with scaling. */
@@ -162,13 +145,13 @@ function scaledModel(unscaled: EstimatorModel, { loadLimit, maxLoad }: Limits): 
 }
 
 /** `limits` are the analytic counterpart of `shownLimits`, which a simulation may have refined. */
-function* throughputRange(
+function throughputRange(
   model: EstimatorModel,
   samples: Samples,
   { loadLimit }: Limits,
   shown: AnalysisReport,
   shownLimits = limitsOf(shown),
-): Generator<undefined, LikelyRange | null, undefined> {
+): LikelyRange | null {
   const [measure, value] = [throughputMeasure(model.state, true, loadLimit), maxThroughputOf(shown, shownLimits)];
   if (!value) return null;
   const needsSearch = loadLimit?.cause !== "saturation" || model.state.report.retrySafeUpToLoad !== null;
@@ -179,7 +162,7 @@ function* throughputRange(
   const inputs = isExact
     ? []
     : inputsAffecting(model, solved, ({ setting }) => (setting === "variability" ? 0.01 : -1));
-  const { range } = yield* solveRange(model, samples, solved, inputs, measure);
+  const { range } = solveRange(model, samples, solved, inputs, measure);
   // The report's load limit is just below saturation.
   return including(around(range, measure, value), Number(shownLimits.loadLimit?.load) * peakRateOf(shown));
 }

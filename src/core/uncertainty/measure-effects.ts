@@ -7,7 +7,7 @@ import { centralSample, solveWith } from "./samples.ts";
 import type { UncertainInput } from "./uncertain-inputs.ts";
 
 /** One variant, in which a group of inputs is at one percentile. */
-export interface Probe {
+interface Probe {
   readonly group: readonly UncertainInput[];
   readonly probability: number;
 }
@@ -33,14 +33,14 @@ interface Point {
 }
 
 /** Solves the probes, and returns their effects on each resource and measure. */
-export function* measureEffects(
+export function measureEffects(
   model: Omit<EstimatorModel, "effects">,
-  probes: readonly Probe[],
   measures: readonly Measure[],
-): Generator<undefined, EstimatorModel["effects"], undefined> {
+): EstimatorModel["effects"] {
   const points = new Map<string, Point[]>();
   const central = new Map(resourcesOf(model.state.analysis).map(({ key, utilization }) => [key, utilization]));
-  for (const { group, probability } of probes) {
+  const before = new Estimator({ ...model, effects: new Map() }, centralSample);
+  for (const { group, probability } of planProbes(model.inputs)) {
     const [input] = group;
     const variant = solveWith(model.state, group, ({ quantile }) => quantile(probability));
     if (input === undefined || variant === null) continue;
@@ -55,11 +55,9 @@ export function* measureEffects(
       changes.set(key, [{ input, at: () => multiple }]);
     }
     // The estimate already follows the utilizations, so record only what they don't explain.
-    const before = new Estimator({ ...model, effects: new Map() }, centralSample);
     const after = new Estimator({ ...model, effects: changes }, centralSample);
     for (const { term, central: value, estimate, solve } of measures)
       record(term, solve(variant) / value / (estimate(after)(0) / estimate(before)(0)));
-    yield;
   }
   return new Map(
     [...points].map(([term, all]) => {
@@ -78,6 +76,7 @@ function interpolate(input: UncertainInput, points: readonly Point[]): MeasuredE
     .map(([x, y]) => ({ x, y }))
     .sort(ascending(({ x }) => x));
   const at = (value: number): number => {
+    if (value === input.value) return 1;
     const position = positionOf(value);
     const index = clamp(
       knots.findLastIndex(({ x }) => x <= position),

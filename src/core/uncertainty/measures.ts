@@ -6,6 +6,7 @@ import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { type Estimator, queueingNodes } from "./estimator.ts";
@@ -41,8 +42,8 @@ export function throughputMeasure(state: SolvedState, withSlos = true, limit = s
   };
 }
 
-export function resultOf({ compiled, solution }: Variant, id: string): JourneyResult | undefined {
-  return solution().journeys[compiled.model.journeyIds.indexOf(id)];
+export function resultOf({ compiled, solution }: Variant, id: string): JourneyResult {
+  return required(solution().journeys[compiled.model.journeyIds.indexOf(id)], "journey result");
 }
 
 export function latencyOf({ latencyMs, targets }: JourneyReport, percentile: number): number {
@@ -63,7 +64,7 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
       return (sample) => latency(sample)(report.load);
     },
     solve(variant) {
-      const distribution = resultOf(variant, journey.id)?.distribution;
+      const { distribution } = resultOf(variant, journey.id);
       const { model } = variant.compiled;
       const isOverloaded = variant
         .solution()
@@ -76,28 +77,22 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
   };
 }
 
-/** Measures 1 − `availability`, which counts only outages. */
-export function outageMeasure({ id, availability, cutSets }: JourneyReport): Measure {
-  const term = `outages ${id}`;
-  return {
-    term,
-    central: 1 - availability,
-    estimate: (estimator) => estimator.failures(term, { cutSets, availability, answeredRatio: availability }),
-    solve: ({ analysis, compiled }) =>
-      1 - Number(analysis.loadIndependent.journeyAvailability[compiled.model.journeyIds.indexOf(id)]),
-  };
+export function availabilityOf({ analysis, compiled }: Variant, id: string): number {
+  return required(analysis.loadIndependent.journeyAvailability[compiled.model.journeyIds.indexOf(id)], "availability");
 }
 
-/** Measures 1 − `answeredRatio`. */
-export function failureMeasure(journey: JourneyReport): Measure {
+/** Measures 1 − `availability`, which counts only outages, or 1 − `answeredRatio`, which counts all failed requests. */
+export function failureMeasure(journey: JourneyReport, metric: "availability" | "answeredRatio"): Measure {
+  const term = `${metric} ${journey.id}`;
   return {
-    term: `failures ${journey.id}`,
-    central: 1 - journey.answeredRatio,
-    estimate: (estimator) => estimator.failures(`failures ${journey.id}`, journey),
+    term,
+    central: 1 - journey[metric],
+    estimate: (estimator) => estimator.failures(term, { ...journey, answeredRatio: journey[metric] }),
     solve(variant) {
-      const [result, index] = [resultOf(variant, journey.id), variant.compiled.model.journeyIds.indexOf(journey.id)];
-      if (!result?.distribution) return Number.POSITIVE_INFINITY;
-      return 1 - successRatioOf(result, variant.analysis.loadIndependent.journeyAvailability[index] ?? 1);
+      const availability = availabilityOf(variant, journey.id);
+      if (metric === "availability") return 1 - availability;
+      const result = resultOf(variant, journey.id);
+      return result.distribution ? 1 - successRatioOf(result, availability) : Number.POSITIVE_INFINITY;
     },
   };
 }

@@ -24,14 +24,18 @@ export interface WeightedMeasure {
   readonly weight: number;
 }
 
+/** Every measure of a design uses the same one-at-a-time samples. */
+const swingColumns = new WeakMap<UncertainInput, Float64Array>();
+
 /** Returns, by input index, how much a measure's logarithm changes between that input's 10th and 90th percentiles. */
 function swingsOf(model: EstimatorModel, measure: Measure): readonly number[] {
   const { inputs } = model;
-  const values: Samples["values"] = (input) => {
-    const column = new Float64Array(2 * inputs.length + 1).fill(input.value);
-    column.set([input.quantile(0.1), input.quantile(0.9)], 2 * inputs.indexOf(input) + 1);
-    return column;
-  };
+  const values: Samples["values"] = (input) =>
+    getOrCreate(swingColumns, input, () => {
+      const column = new Float64Array(2 * inputs.length + 1).fill(input.value);
+      column.set([input.quantile(0.1), input.quantile(0.9)], 2 * inputs.indexOf(input) + 1);
+      return column;
+    });
   const estimate = measure.estimate(new Estimator(model, { count: 2 * inputs.length, values, multiples: () => one }));
   const central = estimate(0);
   return inputs.map((_, index) => {
@@ -94,40 +98,37 @@ export function rankInputs(
       return { input, metric, score: weight * (Math.max(0, narrowing) + swingWeight * swing) };
     })
     .sort(descending(({ score }) => score))
-    .map(({ input, metric }) => {
-      const { of, id, setting, field, value, range, basis, source, group } = input;
-      const sharedWith = inputs.filter((other) => other.group === group && other !== input).map((other) => other.id);
-      const inUse = valueInUse(state, input);
-      const factor = inUse.value / value || 1;
-      const shown = (amount: number): number =>
-        roundToDigits(amount * factor, basis === "default" && field.unit !== "ratio" ? 4 : 10);
-      const described = { ...inUse, title: titleOf(state.design, input), unit: field.unit, value: shown(value) };
-      return {
-        of,
-        id,
-        setting,
-        ...described,
-        range: [shown(range[0]), shown(range[1])],
-        basis,
-        source,
-        sharedWith,
-        metric,
-      };
-    });
+    .map(({ input, metric }) => ({ ...describeInput(state, input, inputs), metric }));
 }
 
-/** Returns a component's value as its inspector shows it, and the settings that store it unless it's stored as is. */
-function valueInUse(
+/** Gives a component's value as its inspector shows it, with the settings that store it unless it's stored as is. */
+function describeInput(
   { design, catalog, report }: SolvedState,
-  { of, id, setting: key, value, basis }: UncertainInput,
-): Pick<RankedInput, "value" | "storedAs"> {
-  const node = withGuessedMachines(design, catalog).nodes.get(id);
-  const [kind, work] = [catalog.get(node?.kind ?? ""), itemById(report.nodes, id)?.work];
-  if (of !== "node" || basis === "range" || !node || !kind) return { value };
-  const shown = Number(displayedSettings(kind, node.settings, work)[key] ?? value);
-  const storedAs = settingsToEnter(node, kind, { key, value: shown, work });
-  const isPlain = Object.keys(storedAs).length === 1 && Math.abs(Number(storedAs[key]) / shown - 1) < 1e-6;
-  return isPlain ? { value: shown } : { value: shown, storedAs };
+  input: UncertainInput,
+  all: readonly UncertainInput[],
+): Omit<RankedInput, "metric"> {
+  const { of, id, setting, field, value, range, basis, source, group } = input;
+  const node = of === "node" && basis !== "range" ? withGuessedMachines(design, catalog).nodes.get(id) : undefined;
+  const [kind, work] = [node && catalog.get(node.kind), itemById(report.nodes, id)?.work];
+  const inUse = Number((kind && displayedSettings(kind, node?.settings, work)[setting]) ?? value);
+  const storedAs = node && kind && settingsToEnter(node, kind, { key: setting, value: inUse, work });
+  const isPlain =
+    !storedAs || (Object.keys(storedAs).length === 1 && Math.abs(Number(storedAs[setting]) / inUse - 1) < 1e-6);
+  const shown = (amount: number): number =>
+    roundToDigits(amount * (inUse / value || 1), basis === "default" && field.unit !== "ratio" ? 4 : 10);
+  return {
+    of,
+    id,
+    setting,
+    value: shown(value),
+    ...(!isPlain && { storedAs }),
+    title: titleOf(design, input),
+    unit: field.unit,
+    range: [shown(range[0]), shown(range[1])],
+    basis,
+    source,
+    sharedWith: all.filter((other) => other.group === group && other !== input).map((other) => other.id),
+  };
 }
 
 function titleOf(design: Design, { of, id, field }: UncertainInput): string {

@@ -30,11 +30,11 @@ export const centralSample: Samples = { count: 0, values: () => null, multiples:
 export function seededSamples(count: number): Samples {
   const columns = new Map<string, Float64Array>();
   function draw(group: string, key: string, quantile: (probability: number) => number, central: number): Float64Array {
-    const column = new Float64Array(count + 1).fill(central);
-    const seed = Number.parseInt(checksum(group).slice(-8), 16);
-    const drawn = getOrCreate(columns, `${group}: ${key}`, () => stratifiedSample(count, seed).map(quantile));
-    column.set(drawn, 1);
-    return column;
+    return getOrCreate(columns, `${group}: ${key} ${central}`, () => {
+      const column = new Float64Array(count + 1).fill(central);
+      column.set(stratifiedSample(count, Number.parseInt(checksum(group).slice(-8), 16)).map(quantile), 1);
+      return column;
+    });
   }
   const byInput = new Map<UncertainInput, Float64Array>();
   return {
@@ -43,6 +43,10 @@ export function seededSamples(count: number): Samples {
       getOrCreate(byInput, input, () => draw(input.group, input.range.join(), input.quantile, input.value)),
     multiples: (group, spread) => fromColumn(draw(group, `${spread.high}`, (level) => multipleAt(spread, level), 1)),
   };
+}
+
+export function valueIn(samples: Samples, input: UncertainInput, sample: number): number {
+  return samples.values(input)?.[sample] ?? input.value;
 }
 
 export function fromColumn(column: Float64Array): Sampled {

@@ -1,9 +1,10 @@
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { ascending } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { Estimator, type EstimatorModel } from "./estimator.ts";
 import type { Measure } from "./measures.ts";
-import { one, type Samples, solveWith, valuesOf } from "./samples.ts";
+import { one, type Samples, solveWith, valueIn, valuesOf } from "./samples.ts";
 import { sampleQuantile } from "./sampling.ts";
 import type { UncertainInput } from "./uncertain-inputs.ts";
 
@@ -45,37 +46,34 @@ const smallDesignNodes = 4;
  * @param inputs the ones to vary in solved samples
  * @param reported a similar measure that takes the corrections of the solved one
  */
-export function* solveRange(
+export function solveRange(
   model: EstimatorModel,
   samples: Samples,
   measure: Measure,
   inputs: readonly UncertainInput[],
   reported = measure,
-): Generator<undefined, SolvedRange, undefined> {
+): SolvedRange {
   const estimates = valuesOf(reported.estimate(new Estimator(model, samples)), samples.count);
   // A variant has no price level or solver error, so compare it with an estimate that has only the same changes.
-  const varied = new Set(inputs);
-  const values: Samples["values"] = (input) => (varied.has(input) ? samples.values(input) : null);
+  const values: Samples["values"] = (input) => (inputs.includes(input) ? samples.values(input) : null);
   const count = inputs.length === 0 ? 0 : samples.count;
   const estimator = new Estimator(model, { count, values, multiples: () => one });
   const comparable = measure.estimate(estimator);
   const sizingLoad = measure.sizingLoad?.(estimator);
   const sorted = valuesOf(comparable, count)
-    .map((value, index) => ({ value, sample: index + 1 }))
-    .filter(({ value }) => Number.isFinite(value))
+    .flatMap((value, index) => (Number.isFinite(value) ? { value, sample: index + 1 } : []))
     .sort(ascending(({ value }) => value));
   const isUsable = (correction: number): boolean => correction > 0 && Number.isFinite(correction);
   const tolerance = agreement[model.state.design.nodes.size > smallDesignNodes ? "large" : "small"];
   const central = measure.central / comparable(0);
 
-  function* correctionAt(probability: number, variants: SolvedSample[]): Generator<undefined, number, undefined> {
+  function correctionAt(probability: number, variants: SolvedSample[]): number {
     const found: number[] = [];
     for (const offset of sorted.length < minSamples ? [] : offsets) {
-      const sample = sorted[Math.round(probability * (sorted.length - 1)) + offset]?.sample ?? 0;
-      const valueFor = (input: UncertainInput): number => samples.values(input)?.[sample] ?? input.value;
+      const { sample } = required(sorted[Math.round(probability * (sorted.length - 1)) + offset], "sample");
+      const valueFor = (input: UncertainInput): number => valueIn(samples, input, sample);
       const variant = solveWith(model.state, inputs, valueFor, estimator.counts(sample, sizingLoad?.(sample)));
       const correction = variant === null ? Number.NaN : measure.solve(variant) / comparable(sample);
-      yield;
       if (variant === null || !isUsable(correction)) continue;
       variants.push({ sample, variant });
       const isConfirmed = [central, ...found].some((other) => Math.abs(correction / other - 1) < tolerance);
@@ -86,7 +84,7 @@ export function* solveRange(
   }
 
   const solved: [SolvedSample[], SolvedSample[]] = [[], []];
-  const corrections = [yield* correctionAt(0.1, solved[0]), yield* correctionAt(0.9, solved[1])] as const;
+  const corrections = [correctionAt(0.1, solved[0]), correctionAt(0.9, solved[1])] as const;
   return {
     range: corrections.every(isUsable) ? rangeOfEstimates(estimates.filter(Number.isFinite), corrections) : null,
     unbounded: estimates.filter((value) => value === Number.POSITIVE_INFINITY).length / samples.count,

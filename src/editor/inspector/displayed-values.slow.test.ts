@@ -8,7 +8,6 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
@@ -144,7 +143,7 @@ test("a database has one capacity in its field, its metrics, and the least certa
   if (!opened.ok) throw new Error("The design didn't open.");
   const [id, key, solved] = ["usage-postgres", "capacityPerSecond", solve(opened.value)];
   const capacityIn = ({ nodes }: AnalysisReport): number => Number(itemById(nodes, id)?.capacityPerSecond);
-  const input = runToEnd(likelyRanges(solved)).inputs.find((each) => each.id === id && each.setting === key);
+  const input = likelyRanges(solved).inputs.find((each) => each.id === id && each.setting === key);
   const state = { design: solved.design, report: solved.report };
   expect([inspect(state, id).shown(key), input?.value]).toEqual(
     [1, 1].fill(roundToDigits(capacityIn(state.report), 4)),

@@ -4,7 +4,6 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { currentLikelyRanges, queryFor } from "#src/editor/session/background-analyses.ts";
 import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
 import { openSession } from "#tests/support/editor/session.ts";
@@ -59,7 +58,7 @@ test("likely ranges match the refined report, and appear beside no other", async
   await runBackgroundAnalysis(structuredClone({ design, question }), options);
 
   const solved = { ...reportOf(boundedQueueDesign()), design, catalog, whatIfEffects: [] };
-  expect(currentLikelyRanges(state())).toMatchObject(runToEnd(likelyRanges(solved, { shown: refinedReport(solved) })));
+  expect(currentLikelyRanges(state())).toMatchObject(likelyRanges(solved, { shown: refinedReport(solved) }));
   const changes = [
     { headline: analytic },
     { headline: refined && { ...refined, load: 2 } },

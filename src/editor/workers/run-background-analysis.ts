@@ -8,7 +8,6 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import { tryMachines } from "#src/core/planning/try-machines.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -100,7 +99,7 @@ async function computeResult(
     case "likely": {
       const state = solve();
       const { shown, journeys } = question;
-      return runToEnd(likelyRanges(state, { shown: shown ?? state.report, journeys, withBands: true }));
+      return likelyRanges(state, { shown: shown ?? state.report, journeys, withBands: true });
     }
     case "answer": {
       const { answerQuestion } = await import("#src/core/advice/questions/answer-question.ts");

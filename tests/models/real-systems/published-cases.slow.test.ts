@@ -4,7 +4,6 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { sampleQuantile } from "#src/core/uncertainty/sampling.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { accuracyChart } from "./accuracy-chart.ts";
@@ -46,7 +45,7 @@ test.each([...developmentCases, ...laterCases, ...independentCases])(
 test("at least 75% of the likely ranges contain the published value, and they aren't too wide", async () => {
   const maxWidths = { monthlyCost: 1.6, maxPerSecond: 8, p99Ms: 6 };
   const rows = [...developmentCases, ...laterCases, ...independentCases].flatMap(([name, sketch, checks]) => {
-    const likely = runToEnd(likelyRanges(solve(sketchFrom(sketch))));
+    const likely = likelyRanges(solve(sketchFrom(sketch)));
     return (["monthlyCost", "maxPerSecond", "p99Ms"] as const).flatMap((metric) => {
       const [[published] = [], [low, high]] = [checks[metric], likely[metric] ?? [0, 0]];
       if (published === undefined || (metric === "maxPerSecond" && targetLoadCases.includes(name))) return [];

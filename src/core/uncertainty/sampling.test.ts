@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "#src/core/util/random.ts";
-import { sampleQuantile, stratifiedSample, triangularQuantile } from "../sampling.ts";
-import { elasticityFrom, elasticityPoints } from "./elasticity.ts";
-import { rankCorrelation } from "./rank-correlation.ts";
+import { rankCorrelation, sampleQuantile, stratifiedSample, triangularQuantile } from "./sampling.ts";
 
 function latinHypercube(samples: number, dimensions: number, seed: number) {
   const columns = Array.from({ length: dimensions }, (_, index) => stratifiedSample(samples, seed + index));
@@ -126,38 +124,5 @@ describe("rankCorrelation", () => {
     const infinite = Number.POSITIVE_INFINITY;
     expect(rankCorrelation([1, 2, 3, 4], [1, 2, infinite, infinite])).toBeGreaterThan(0.9);
     expect(rankCorrelation([1, 2, 3], [5, 5, 5])).toBeNull();
-  });
-});
-
-describe("elasticity", () => {
-  const unconstrained = { integer: false, minimum: 0, maximum: Number.POSITIVE_INFINITY };
-
-  it.each([0.1, 0.5, 0.8, 0.9])(
-    "of the mean time in an M/M/1 queue with respect to λ is ρ / (1 − ρ) at ρ = %d",
-    (rho) => {
-      const points = elasticityPoints(rho, unconstrained);
-      const time = (lambda: number): number => 1 / (1 - lambda);
-      const elasticity = elasticityFrom(points, time(points.below), time(points.above));
-      expect(Math.abs((elasticity ?? 0) - rho / (1 - rho))).toBeLessThan(1e-6 * Math.max(1, rho / (1 - rho)));
-    },
-  );
-
-  it("of a power function is its exponent, even with integer or one-sided steps", () => {
-    const integerPoints = elasticityPoints(4, { integer: true, minimum: 1, maximum: 100 });
-    expect(integerPoints).toEqual({ below: 3, above: 5 });
-    expect(elasticityFrom(integerPoints, 3 ** -2, 5 ** -2)).toBeCloseTo(-2, 12);
-    const first = elasticityPoints(1, { integer: true, minimum: 1, maximum: 100 });
-    expect(first).toEqual({ below: 1, above: 2 });
-    expect(elasticityFrom(first, 1, 8)).toBeCloseTo(3, 12);
-    const last = elasticityPoints(1, { integer: false, minimum: 0, maximum: 1 });
-    expect(last.above).toBe(1);
-    expect(elasticityFrom(last, last.below ** 2, 1)).toBeCloseTo(2, 6);
-  });
-
-  it("is null if the metric is infinite or zero, or if the step is empty", () => {
-    const points = elasticityPoints(2, unconstrained);
-    expect(elasticityFrom(points, 1, Number.POSITIVE_INFINITY)).toBeNull();
-    expect(elasticityFrom(points, 0, 1)).toBeNull();
-    expect(elasticityFrom({ below: 1, above: 1 }, 1, 1)).toBeNull();
   });
 });
