@@ -28,7 +28,7 @@ export function rankOutages(design: Design, { consequences }: WhatIf): readonly 
       gain: consequence.moreLoaded[0]?.utilizationAfter ?? 0,
     }));
   return groupSimilarRows(rows, ["consequence"])
-    .sort((one, other) => compare(other.row.harm, one.row.harm))
+    .toSorted((one, other) => compare(other.row.harm, one.row.harm))
     .map(({ row, all }) => ({
       consequence: row.consequence,
       alike: all.slice(1).map(({ consequence }) => consequence),

@@ -10,7 +10,6 @@ import {
   checklistTitles,
   countOpenQuestions,
 } from "#src/core/what-if/drill/checklist.ts";
-import type { AnswerState } from "#src/core/what-if/drill/checklist-answer.ts";
 import type { DrillContext } from "#src/core/what-if/drill/outage-facts.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
@@ -19,12 +18,13 @@ import styles from "./drill.module.css";
 import type { DrillPageProps } from "./drill-dialog.tsx";
 import { EditableAnswer } from "./editable-answer.tsx";
 
-const stateDisplay: Readonly<Record<AnswerState, { readonly Icon: typeof Check; readonly label: string }>> = {
-  known: { Icon: Check, label: "Known" },
-  assumed: { Icon: CircleDashed, label: "Assumed" },
-  open: { Icon: CircleHelp, label: "Open" },
-  own: { Icon: Pencil, label: "Answered" },
-};
+const stateDisplay: Readonly<Record<ChecklistItem["state"], { readonly Icon: typeof Check; readonly label: string }>> =
+  {
+    known: { Icon: Check, label: "Known" },
+    assumed: { Icon: CircleDashed, label: "Assumed" },
+    open: { Icon: CircleHelp, label: "Open" },
+    own: { Icon: Pencil, label: "Answered" },
+  };
 
 /** Shows the same 16 questions for every component. A question is open if the design doesn't answer it. */
 export function ChecklistPage({ context, whatIf, view, onViewChange }: DrillPageProps) {
@@ -115,7 +115,7 @@ function useTotalOpenQuestions(context: DrillContext, whatIf: WhatIf, nodeIds: r
   return total;
 }
 
-function StateLabel({ state }: { readonly state: AnswerState }) {
+function StateLabel({ state }: { readonly state: ChecklistItem["state"] }) {
   const { Icon, label } = stateDisplay[state];
   return (
     <span className={styles["state"]} data-state={state}>
