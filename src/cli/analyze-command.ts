@@ -2,7 +2,7 @@ import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { measurementsField } from "#src/api/prepare.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { formatTextTable } from "#src/api/text-layout.ts";
-import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
+import { analyzeGuesses, formatGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
@@ -226,7 +226,8 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
   const questions = formatQuestions(design, askQuestions(state, likely), "To answer one, add its text to the design.");
   if (questions.length > 0) lines.push("", ...questions);
   const guesses = formatGuesses(
-    analyzeGuesses(state, report),
+    // Each guess takes a solve to test, and the questions already cover those that matter.
+    showAll ? analyzeGuesses(state, report) : reportGuesses(design, report, {}),
     showAll ? Number.POSITIVE_INFINITY : maxGuessRows,
     "Use --all to list them.",
   );

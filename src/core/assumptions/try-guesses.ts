@@ -88,52 +88,58 @@ export interface GuessTrials {
   readonly guess: Guess;
   /** The alternatives that the budget covered. */
   readonly variants: Variant[];
+  /** Undefined if the budget ran out first. */
+  changesVerdict?: boolean;
 }
 
-interface Trials {
-  readonly changes: VerdictChanges;
-  /** Only for the guesses about a client's mix or a component's type or behavior, which questions reuse. */
-  readonly trials: readonly GuessTrials[];
+interface Trial {
+  readonly variant: Variant | null;
+  readonly changesVerdict: boolean;
 }
 
-const trialsByState = new WeakMap<SolvedState, Trials>();
-
-export function tryGuesses(state: SolvedState): Trials {
-  return getOrCreate(trialsByState, state, () => runTrials(state));
-}
+/** By guess and alternative, so that the questions and the list of guesses share their trials. */
+const trialsByState = new WeakMap<SolvedState, Map<string, Trial>>();
 
 /** Finds the guesses whose alternatives change whether the design is overloaded or meets its SLOs. */
 export function findVerdictChanges(state: SolvedState): VerdictChanges {
-  return tryGuesses(state).changes;
+  return Object.fromEntries(
+    tryGuesses(state).flatMap(({ guess, changesVerdict }) =>
+      changesVerdict === undefined ? [] : [[guessId(guess), changesVerdict]],
+    ),
+  );
 }
 
-function runTrials(state: SolvedState): Trials {
-  const { design, report } = state;
+/** Tries each wanted guess's alternatives until one changes the verdict. */
+export function tryGuesses(state: SolvedState, isWanted = (_: Guess): boolean => true): readonly GuessTrials[] {
   // Traits change no metric.
-  const guesses = sortByRisk(
-    listGuesses(design, report).filter(({ type }) => !isTraitGuess(type)),
-    state,
-  );
+  const guesses = listGuesses(state.design, state.report).filter((each) => !isTraitGuess(each.type) && isWanted(each));
+  const all = sortByRisk(guesses, state).map((guess): GuessTrials => ({ guess, variants: [] }));
   const budget = trialBudget(state, maxTrials);
-  const trials = guesses
-    .filter(({ type }) => !["connection", "targets", "product"].includes(type))
-    .map((guess): GuessTrials => ({ guess, variants: [] }));
-  const changes: Record<string, boolean> = {};
+  const isOpen = ({ changesVerdict }: GuessTrials): boolean => changesVerdict === undefined;
   // The first alternative is the most likely to add load, so try it for every guess before trying any second
   // alternative.
-  for (let index = 0; guesses.some((guess) => !(guessId(guess) in changes)); index += 1) {
-    for (const guess of guesses.filter((pending) => !(guessId(pending) in changes))) {
+  for (let index = 0; all.some(isOpen); index += 1) {
+    for (const trials of all.filter(isOpen)) {
+      const { guess } = trials;
       const alternative = guess.alternatives[index];
       if (alternative !== undefined) {
-        if (!budget.take()) return { changes, trials };
-        const trial = evaluateDecision(state, { ...guess, values: alternative.values }, report.load);
-        if (trial !== null) trials.find((each) => each.guess === guess)?.variants.push(trial);
-        if (trial !== null && hasDifferentVerdict(state, trial)) changes[guessId(guess)] = true;
+        if (!budget.take()) return all;
+        const { variant, changesVerdict } = runTrial(state, { ...guess, values: alternative.values }, index);
+        if (variant !== null) trials.variants.push(variant);
+        if (changesVerdict) trials.changesVerdict = true;
       }
-      if (index + 1 >= guess.alternatives.length) changes[guessId(guess)] ??= false;
+      if (index + 1 >= guess.alternatives.length) trials.changesVerdict ??= false;
     }
   }
-  return { changes, trials };
+  return all;
+}
+
+function runTrial(state: SolvedState, decision: Decision, index: number): Trial {
+  const trials = getOrCreate(trialsByState, state, () => new Map<string, Trial>());
+  return getOrCreate(trials, `${guessId(decision)} ${index}`, () => {
+    const variant = evaluateDecision(state, decision, state.report.load);
+    return { variant, changesVerdict: variant !== null && hasDifferentVerdict(state, variant) };
+  });
 }
 
 /**

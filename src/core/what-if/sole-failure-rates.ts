@@ -1,18 +1,28 @@
 import { applyEffects } from "#src/core/compile/scenario.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { descending, getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
+import { journeyGroupsOf } from "./scenario-analysis.ts";
 import { evaluateVariant, type Variant } from "./variant.ts";
 
 export type Deployment = Pick<Baseline, "analysis" | "catalog" | "load">;
 
 /** Returns the requests per second that don't complete. */
 export function failedPerSecondOf(variant: Variant | null): number {
-  return sumBy(variant?.solution().journeys ?? [], (each) => each.offeredPerSecond - each.completedPerSecond);
+  return sumBy(variant?.solution().journeys ?? [], failuresOf);
 }
+
+const failuresOf = (journey: Solution["journeys"][number]): number =>
+  journey.offeredPerSecond - journey.completedPerSecond;
+
+/** Above this size, only the journeys through a component are solved. Otherwise, the time would be quadratic. */
+const maxWholeNodes = 60;
 
 /**
  * Returns a function that solves the design with only one component's failures among the effects, before any failover.
@@ -22,7 +32,8 @@ export function soleFailureRates(
   { analysis, catalog, load }: Deployment,
   effects: readonly ScenarioEffect[],
 ): (id: string) => number {
-  const { state: usual } = analysis.compiled;
+  const { state: usual, resolved, model } = analysis.compiled;
+  const usualJourneys = once(() => solveModel(analysis.prepared, load, { details: false }).journeys);
   const applied = once(() => applyEffects(usual, effects, catalog));
   const rates = new Map<string, number>();
   return (id) =>
@@ -33,15 +44,21 @@ export function soleFailureRates(
       const isOwn = (key: string): boolean => ownerId(key) === ownerId(id);
       const merge = <Value>(before?: ReadonlyMap<string, Value>, after?: ReadonlyMap<string, Value>) =>
         new Map([...(before ?? []), ...[...(after ?? [])].filter(([key]) => isOwn(key))]);
+      const own = resolved.nodes.flatMap(({ node, index }) => (isOwn(node.id) ? index : []));
+      const part =
+        resolved.nodes.length > maxWholeNodes ? journeyGroupsOf(analysis).subdesignThrough(own) : usual.design;
       const scenario = {
         ...usual,
-        design: { ...usual.design, nodes: merge(usual.design.nodes, design.nodes) },
+        design: { ...part, nodes: merge(part.nodes, design.nodes) },
         down: new Set([...usual.down, ...[...down].filter(isOwn)]),
         instancesLeft: merge(usual.instancesLeft, instancesLeft),
         failedInstances: merge(usual.failedInstances, failedInstances),
         zoneLosses: merge(usual.zoneLosses, zoneLosses),
       };
-      return failedPerSecondOf(evaluateVariant({ design: scenario.design, catalog, scenario }, {}, load));
+      const elsewhere = sumBy(model.journeyIds, (journey, index) =>
+        part.journeys.has(journey) ? 0 : failuresOf(required(usualJourneys()[index], "journey")),
+      );
+      return elsewhere + failedPerSecondOf(evaluateVariant({ design: scenario.design, catalog, scenario }, {}, load));
     });
 }
 

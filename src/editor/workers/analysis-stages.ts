@@ -22,8 +22,8 @@ const drawMs = 30;
 const restMs = 200;
 /** While risk checks run, their results so far are sent at this interval. */
 const progressIntervalMs = 250;
-/** While the load slider moves, a large design's details and risks are updated at this interval. */
-const movingIntervalMs = 750;
+/** A large design's details and risks wait this long for the next step of the load slider. */
+const pauseMs = 400;
 /** Size limit of the cache of finished reports, in total nodes. */
 const maxCachedNodes = 20_000;
 
@@ -56,7 +56,7 @@ export function createStages(
   const refinements = new GenerationalCache<Refine | null, number>(64);
   /** Null once it's sent. The curve covers all loads at one size, so a run continues where the last one was canceled. */
   let curveSteps: ReturnType<typeof loadCurve> | null = loadCurve(analysis);
-  let lastDetailsMs: number | null = null;
+  let hasSentDetails = false;
 
   function* stages(request: LoadRequest): Steps {
     const { load, pathsOf = [] } = request;
@@ -87,24 +87,24 @@ export function createStages(
   /** Sends what's worth showing before the risk rules run, and returns the report for them to check. */
   function* computeMetrics(request: LoadRequest): Steps<AnalysisReport> {
     const { load, showsDetails } = request;
-    const startMs = nowMs();
-    const isEdit = lastDetailsMs === null;
-    const isMoving = isLarge && lastDetailsMs !== null && startMs < lastDetailsMs + movingIntervalMs;
+    const searchEndMs = nowMs() + loadSearchMs;
+    const isEdit = !hasSentDetails;
+    const waitsForPause = isLarge && !isEdit;
     // An analytic headline would briefly replace metrics that are already refined.
     if (!refinesFirst && !refinements.peek(load)) {
       if (isLarge) yield { type: "loads", loads: loadsAt(analysis, load) };
-      else if (isEdit) while (nowMs() < startMs + loadSearchMs && !analysis.advanceLoadSearch()) yield;
-      if (isEdit || (isMoving && !showsDetails)) {
+      else if (isEdit) while (nowMs() < searchEndMs && !analysis.advanceLoadSearch()) yield;
+      if (isEdit || !showsDetails) {
         yield { type: "headline", headline: yield* headlineInSteps(analysis, load) };
-        yield sleep(isMoving ? restMs : drawMs);
+        yield sleep(waitsForPause ? pauseMs : drawMs);
       }
     }
     const report = yield* buildReport(request);
-    if (!isMoving) lastDetailsMs = nowMs();
+    hasSentDetails = true;
     const isPending = report.isMaxLoadWithinTargetsPending === true;
-    if (isPending || (isMoving && showsDetails)) {
+    if (isPending || (waitsForPause && showsDetails)) {
       yield { type: "details", report, pending: unchecked };
-      if (!isEdit) yield sleep(restMs);
+      if (!isEdit) yield sleep(showsDetails ? pauseMs : restMs);
     }
     if (!isPending) return report;
     while (!analysis.advanceLoadSearch()) yield;
@@ -127,7 +127,6 @@ export function createStages(
     const quickUntilMs = nowMs() + sliceMs;
     const checks = startRiskChecks(analysis, catalog, report);
     let checked = yield* checkUntil(checks, quickUntilMs);
-    lastDetailsMs = nowMs();
     yield { type, ...checked };
     if (checked.pending > 0 && !refinesFirst) yield sleep(restMs);
     while (checked.pending > 0) {

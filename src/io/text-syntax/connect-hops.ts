@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
+import { containersOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -157,8 +158,15 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
         .map((edge) => edge.target),
     );
     if (!reached.has(target)) continue;
-    const others = indexById([...inferred.edges.values()].filter(isOther));
-    if (passThroughPath({ ...inferred, edges: others }, source, target) !== null) missing.delete(id);
+    // Resolving the whole design for each hop would take quadratic time.
+    const nodes = [...inferred.nodes.values()].filter((node) => reached.has(node.id));
+    const reachedPart: Design = {
+      ...inferred,
+      nodes: indexById(nodes.flatMap((node) => [...containersOf(inferred.nodes, node), node])),
+      edges: indexById([...inferred.edges.values()].filter((edge) => reached.has(edge.source) && isOther(edge))),
+      journeys: indexById([...inferred.journeys.values()].filter((journey) => reached.has(journey.source))),
+    };
+    if (passThroughPath(reachedPart, source, target) !== null) missing.delete(id);
   }
   return [...missing.values()];
 }

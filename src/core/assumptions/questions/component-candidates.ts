@@ -10,7 +10,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { settingsToEnter } from "../enter-setting.ts";
-import { guessId } from "../guess.ts";
+import { type Guess, guessId } from "../guess.ts";
 import { missCallsOf } from "../miss-calls.ts";
 import { findSingleRate } from "../rate-guesses.ts";
 import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
@@ -24,10 +24,15 @@ export function componentCandidates(
   inputs: readonly RankedInput[],
 ): readonly Candidate[] {
   return [
-    ...tryGuesses(state).trials.flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
+    ...tryGuesses(state, isAsked).flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
     ...state.analysis.compiled.resolved.nodes.flatMap((node) => hitRatioCandidate(state, estimator, node) ?? []),
     ...inputs.flatMap((input) => capacityCandidate(state, input) ?? []),
   ];
+}
+
+/** Calls and hit ratios have their own questions, which need no trial, and a product's name is no open decision. */
+function isAsked({ type, values }: Guess): boolean {
+  return !["connection", "targets", "product"].includes(type) && !("hitRatio" in values);
 }
 
 function aboutNode(type: Candidate["type"], node: string): Pick<Candidate, "id" | "type" | "nodes" | "edges"> {
@@ -41,14 +46,10 @@ function settingsOption(node: string, label: string, values: Settings): Option {
 function guessCandidate(
   state: SolvedState,
   estimator: ImpactEstimator,
-  { guess, variants }: GuessTrials,
+  { guess, variants, changesVerdict }: GuessTrials,
 ): Candidate | null {
-  const { type, record, question, values, alternatives } = guess;
-  if ("hitRatio" in values) return null;
-  const impact = Math.max(
-    Number(tryGuesses(state).changes[guessId(guess)] === true),
-    ...variants.map((variant) => estimator.ofVariant(variant)),
-  );
+  const { type, record, question, alternatives } = guess;
+  const impact = Math.max(Number(changesVerdict === true), ...variants.map((variant) => estimator.ofVariant(variant)));
   const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;
   if (rate === undefined) {
     const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));

@@ -19,9 +19,11 @@ export class JourneyGroups {
   readonly #designs = new Map<string, Design>();
   readonly #resolved: ResolvedDesign;
   readonly #groups: readonly JourneyGroup[];
+  readonly #nodesOfJourney: readonly (readonly number[])[];
 
   constructor({ compiled, loadIndependent }: PreparedAnalysis) {
     this.#resolved = compiled.resolved;
+    this.#nodesOfJourney = loadIndependent.nodesOfJourney;
     this.#groups = groupsOf(loadIndependent.nodesOfJourney, findSharedCoreUsage(compiled.resolved));
     for (const group of this.#groups) for (const node of group.visited) this.#groupOfNode.set(node, group);
   }
@@ -46,6 +48,14 @@ export class JourneyGroups {
     const unvisited = nodes.filter((node) => !this.#groupOfNode.has(node));
     const key = `${groups.map((group) => this.#groups.indexOf(group)).join(" ")}|${unvisited.join(" ")}`;
     return getOrCreate(this.#designs, key, () => this.#cut(groups, nodes));
+  }
+
+  /** Like `subdesignFor`, with only the journeys that visit the nodes. It ignores their effect on other journeys. */
+  subdesignThrough(nodes: readonly number[]): Design {
+    const groups = this.#nodesOfJourney.flatMap((visited, journey) =>
+      nodes.some((node) => visited.includes(node)) ? { journeys: [journey], visited: new Set(visited) } : [],
+    );
+    return this.#cut(groups, nodes);
   }
 
   #cut(groups: readonly JourneyGroup[], nodes: readonly number[]): Design {

@@ -108,11 +108,13 @@ const coldOrigin = hazardRule(
     if (origin === undefined || other !== undefined || hitRatio < 1 - 1 / coldLoad.minMultiple) return null;
     const { id, name, kind, role, definition, metrics } = origin;
     if (kind === "object-storage" || role === "router" || !assumedLimitOf(definition, metrics)) return null;
+    const replicas = design.nodes.filter((node) => node !== origin && node.primary === origin);
+    // The primary already counts the writes that its replicas apply.
+    const demandPerSecond = metrics.demandPerSecond + sumBy(replicas, (replica) => replica.readsPerSecond);
+    // Even if all of the origin's traffic were misses, it would stay low, so there's nothing to solve.
+    if (demandPerSecond / (1 - hitRatio) < coldLoad.minPerSecond) return null;
     return () => {
       const cold = solve({ effects: [{ type: "cold", target: cache.id }] });
-      const replicas = design.nodes.filter((node) => node !== origin && node.primary === origin);
-      // The primary already counts the writes that its replicas apply.
-      const demandPerSecond = metrics.demandPerSecond + sumBy(replicas, (replica) => replica.readsPerSecond);
       const addedTo = (node: NodeFacts): number =>
         Math.max(0, (cold?.node(node.id)?.demandPerSecond ?? 0) - node.metrics.demandPerSecond);
       const callsPerSecond = demandPerSecond + sumBy([origin, ...replicas], addedTo);
