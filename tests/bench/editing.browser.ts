@@ -6,7 +6,6 @@ import { linkedSystemsFile } from "./support/linked-systems.ts";
 
 // Counts the CPU time of all browser processes until they're idle, which covers the worker, the page, and painting.
 
-const sliderSteps = 3;
 const typedLine = "booking api ~> kafka -> mail worker";
 
 test("the load slider and quick add", async ({ browser }) => {
@@ -30,8 +29,10 @@ test("the load slider and quick add", async ({ browser }) => {
     };
 
     await loadSlider(page).focus();
-    let sliderMs = 0;
-    for (let step = 0; step < sliderSteps; step++) sliderMs += await measure(() => page.keyboard.press("ArrowRight"));
+    const stepMs = await measure(() => page.keyboard.press("ArrowRight"));
+    const stepsMs = await measure(async () => {
+      for (let step = 0; step < 10; step++) await page.keyboard.press("ArrowRight", { delay: 300 });
+    });
     expect(await currentLoad(page)).toBeGreaterThan(1);
 
     await loadSlider(page).blur();
@@ -40,7 +41,8 @@ test("the load slider and quick add", async ({ browser }) => {
     await expect(componentNode(page, "Mail worker")).toBeAttached();
     await page.close();
     return {
-      "load slider step": sliderMs / sliderSteps,
+      "load slider step": stepMs,
+      "ten slider steps, one per 300 ms": stepsMs,
       "keystroke in quick add": typingMs / typedLine.length,
       "adding three components": addingMs,
     };

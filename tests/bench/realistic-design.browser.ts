@@ -7,6 +7,7 @@ import { linkedSystemsFile } from "./support/linked-systems.ts";
 // Measures elapsed time from an input event until all four tiles have their final values, so it needs a quiet machine.
 
 const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
+const billing = readFileSync(new URL("../support/io/export-inputs/billing-31-final.plimsoll.json", import.meta.url));
 const rates = ["2100", "2300", "1800", "2200", "1900"];
 
 test("opening and editing a realistic design", async ({ browser }) => {
@@ -21,8 +22,19 @@ test("opening and editing a realistic design", async ({ browser }) => {
     }
     const slider = await timeSlider("ArrowLeft");
     await page.close();
-    const medianMs = typingMs.sort((first, second) => first - second)[rates.length >> 1] ?? Number.NaN;
-    return { "opening the file": openingMs, "typing a rate": medianMs, ...slider };
+    return { "opening the file": openingMs, "typing a rate": median(typingMs), ...slider };
+  });
+});
+
+test("the load slider of a reviewed design", async ({ browser }) => {
+  await compareEditors("billing, ms until the tiles update", async (url) => {
+    const { page, timeToTiles } = await openHome(browser, url);
+    await timeToTiles(() => dropFile(page, "billing.plimsoll.json", billing));
+    await loadSlider(page).focus();
+    const stepMs: number[] = [];
+    for (let step = 0; step < 5; step++) stepMs.push(await timeToTiles(() => page.keyboard.press("ArrowLeft")));
+    await page.close();
+    return { "median load slider step": median(stepMs) };
   });
 });
 
@@ -36,6 +48,10 @@ test("the load slider of a large design", async ({ browser }) => {
     return { "opening the file": openingMs, ...slider };
   });
 });
+
+function median(values: readonly number[]): number {
+  return values.toSorted((first, second) => first - second)[values.length >> 1] ?? Number.NaN;
+}
 
 /** Opens the home page as a first-time visitor. */
 async function openHome(browser: Browser, url: string) {

@@ -3,7 +3,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { descending, getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
@@ -35,22 +35,31 @@ export function soleFailureRates(
   const { state: usual, resolved, model } = analysis.compiled;
   const usualJourneys = once(() => solveModel(analysis.prepared, load, { details: false }).journeys);
   const applied = once(() => applyEffects(usual, effects, catalog));
+  const byOwner = once(() => groupBy(resolved.nodes, ({ node }) => ownerId(node.id)));
   const rates = new Map<string, number>();
   return (id) =>
     getOrCreate(rates, id, () => {
       const during = applied();
       if (!during.ok) throw new Error(during.problem.message);
       const { design, down, instancesLeft, failedInstances, zoneLosses } = during.value;
-      const isOwn = (key: string): boolean => ownerId(key) === ownerId(id);
-      const merge = <Value>(before?: ReadonlyMap<string, Value>, after?: ReadonlyMap<string, Value>) =>
-        new Map([...(before ?? []), ...[...(after ?? [])].filter(([key]) => isOwn(key))]);
-      const own = resolved.nodes.flatMap(({ node, index }) => (isOwn(node.id) ? index : []));
+      const own = byOwner().get(ownerId(id)) ?? [];
+      const ownIds = unique([ownerId(id), ...own.map(({ node }) => node.id)]);
+      const merge = <Value>(before?: ReadonlyMap<string, Value>, after?: ReadonlyMap<string, Value>) => {
+        const merged = new Map(before);
+        for (const key of ownIds) {
+          const value = after?.get(key);
+          if (value !== undefined) merged.set(key, value);
+        }
+        return merged;
+      };
       const part =
-        resolved.nodes.length > maxWholeNodes ? journeyGroupsOf(analysis).subdesignThrough(own) : usual.design;
+        resolved.nodes.length > maxWholeNodes
+          ? journeyGroupsOf(analysis).subdesignThrough(own.map(({ index }) => index))
+          : usual.design;
       const scenario = {
         ...usual,
         design: { ...part, nodes: merge(part.nodes, design.nodes) },
-        down: new Set([...usual.down, ...[...down].filter(isOwn)]),
+        down: new Set([...usual.down, ...ownIds.filter((key) => down.has(key))]),
         instancesLeft: merge(usual.instancesLeft, instancesLeft),
         failedInstances: merge(usual.failedInstances, failedInstances),
         zoneLosses: merge(usual.zoneLosses, zoneLosses),

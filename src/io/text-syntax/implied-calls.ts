@@ -10,7 +10,7 @@ import { forwardsRequests, routableEdges } from "#src/core/editing/journeys/pass
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { toRatio } from "./facts/value-patterns.ts";
@@ -157,9 +157,18 @@ export function withTypedShares<Call extends RouteCall>(
   });
 }
 
+const outgoingEdges = new WeakMap<Design["edges"], ReadonlyMap<string, readonly DesignEdge[]>>();
+const reachedByJourney = new WeakMap<Design, Map<Journey, ReadonlySet<string>>>();
+
 /** Returns the components that a journey can reach. Guesses don't count, because a route can change them. */
 export function reachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
-  const outgoing = groupBy([...design.edges.values()], ({ source }) => source);
+  const known = getOrCreate(reachedByJourney, design, () => new Map<Journey, ReadonlySet<string>>());
+  return getOrCreate(known, journey, () => findReachedNodes(design, journey));
+}
+
+function findReachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
+  const { edges } = design;
+  const outgoing = getOrCreate(outgoingEdges, edges, () => groupBy([...edges.values()], ({ source }) => source));
   return reachableFrom([journey.source], (caller) => {
     const listed = listedCalls(journey, caller);
     const isUsed = (edge: DesignEdge): boolean => {

@@ -14,7 +14,11 @@ const launcher = `process.exitCode = child_process.spawnSync(process.execPath, p
 const [cli, baselineCli] = [bundleCli(root), await bundleBaselineCli()];
 
 /** Tighter limits, by baseline commit and command line. */
-const speedups: Readonly<Record<string, Costs>> = { "06be5814 analyze food.plimsoll.json": { "CPU time, s": 0.55 } };
+const speedups: Readonly<Record<string, Costs>> = {
+  "67a62ecd analyze food.plimsoll.json": { "CPU time, s": 0.6 },
+  "67a62ecd analyze food.json --json": { "CPU time, s": 0.6 },
+  "67a62ecd report food.json --out report.pdf --force": { "CPU time, s": 0.6 },
+};
 
 /** Another command of this checkout, or fixed limits. */
 type Target = { readonly line: string; readonly maxRatio: number } | { readonly budget: Costs };

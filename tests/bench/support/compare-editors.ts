@@ -5,12 +5,19 @@ import { findFreePort } from "../../support/free-port.mjs";
 import { baselineCommit, buildBaselineEditor } from "./baseline.ts";
 import { type Costs, compareCosts } from "./ratios.ts";
 
+/** Tighter limits, by baseline commit and title. */
+const speedups: Readonly<Record<string, Costs>> = {
+  "67a62ecd billing, ms until the tiles update": { "median load slider step": 0.5 },
+  "67a62ecd 100 components, browser CPU ms": { "ten slider steps, one per 300 ms": 0.5 },
+};
+
 /** Compares the editor with the baseline's. `measure` gets the URL of either, so it can use only what both show. */
 export async function compareEditors(title: string, measure: (url: string) => Promise<Costs>): Promise<void> {
   await withServer(await buildBaselineEditor(), (baselineUrl) =>
     compareCosts({
       title,
       reference: baselineCommit,
+      maxRatios: speedups[`${baselineCommit.slice(0, 8)} ${title}`] ?? {},
       measure: () => measure(test.info().project.use.baseURL ?? ""),
       measureReference: () => measure(baselineUrl),
     }),

@@ -30,7 +30,8 @@ export function findQuestions(
   syntax: AnswerSyntax,
 ): readonly Question[] {
   const budget = trialBudget(state, maxVariants, 2);
-  if (budget.isExhausted) return [];
+  // A question has at least two answers.
+  if (budget.remaining < 2) return [];
   const estimator = new ImpactEstimator(state);
   const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
     .filter(({ impact, doubt }) => impact >= minImpact && doubt > 0)

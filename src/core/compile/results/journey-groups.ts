@@ -1,6 +1,7 @@
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, ascending, getOrCreate, indexById } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
 import { findSharedCoreUsage, type SharedCoreUsage } from "../link/shared-cores.ts";
@@ -19,11 +20,13 @@ export class JourneyGroups {
   readonly #designs = new Map<string, Design>();
   readonly #resolved: ResolvedDesign;
   readonly #groups: readonly JourneyGroup[];
-  readonly #nodesOfJourney: readonly (readonly number[])[];
+  readonly #singleJourneys: () => readonly JourneyGroup[];
 
   constructor({ compiled, loadIndependent }: PreparedAnalysis) {
     this.#resolved = compiled.resolved;
-    this.#nodesOfJourney = loadIndependent.nodesOfJourney;
+    this.#singleJourneys = once(() =>
+      loadIndependent.nodesOfJourney.map((nodes, journey) => ({ journeys: [journey], visited: new Set(nodes) })),
+    );
     this.#groups = groupsOf(loadIndependent.nodesOfJourney, findSharedCoreUsage(compiled.resolved));
     for (const group of this.#groups) for (const node of group.visited) this.#groupOfNode.set(node, group);
   }
@@ -52,33 +55,30 @@ export class JourneyGroups {
 
   /** Like `subdesignFor`, with only the journeys that visit the nodes. It ignores their effect on other journeys. */
   subdesignThrough(nodes: readonly number[]): Design {
-    const groups = this.#nodesOfJourney.flatMap((visited, journey) =>
-      nodes.some((node) => visited.includes(node)) ? { journeys: [journey], visited: new Set(visited) } : [],
-    );
+    const groups = this.#singleJourneys().filter(({ visited }) => nodes.some((node) => visited.has(node)));
     return this.#cut(groups, nodes);
   }
 
   #cut(groups: readonly JourneyGroup[], nodes: readonly number[]): Design {
-    const { design, edges, nodes: all } = this.#resolved;
+    const { design, incoming, outgoing, nodes: all } = this.#resolved;
     const visited = new Set([...nodes, ...groups.flatMap((group) => [...group.visited])]);
     const callers = new Set(visited);
-    for (const edge of edges) if (visited.has(edge.target.index)) callers.add(edge.source.index);
+    for (const edge of [...visited].flatMap((node) => incoming[node] ?? [])) callers.add(edge.source.index);
     const includedIds = new Set<string>();
     const include = (node: DesignNode): void => {
       for (const { id } of [node, ...containersOf(design.nodes, node)]) includedIds.add(id);
     };
     for (const caller of callers) if (all[caller] !== undefined) include(all[caller].node);
-    const includedEdges = edges.filter((edge) => callers.has(edge.source.index));
+    const includedEdges = [...callers].flatMap((node) => outgoing[node] ?? []).sort(ascending(({ index }) => index));
     for (const { target } of includedEdges) include(target.node);
     // Drawn zones identify the zones of spread nodes, even if they're empty.
     if (this.#resolved.placements !== undefined)
       for (const { node } of all) if (node.kind === "availability-zone") include(node);
-    const journeys = [...design.journeys.values()].filter((_, index) =>
-      groups.some((group) => group.journeys.includes(index)),
-    );
+    const includedJourneys = new Set(groups.flatMap((group) => group.journeys));
+    const journeys = [...design.journeys.values()].filter((_, index) => includedJourneys.has(index));
     return {
       ...design,
-      nodes: new Map([...design.nodes].filter(([id]) => includedIds.has(id))),
+      nodes: indexById([...design.nodes.values()].filter(({ id }) => includedIds.has(id))),
       edges: new Map(includedEdges.flatMap(({ edge }) => (isDerivedId(edge.id) ? [] : [[edge.id, edge] as const]))),
       journeys: new Map(journeys.map((journey) => [journey.id, withPinnedRate(design, journey)])),
     };
