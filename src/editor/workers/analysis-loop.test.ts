@@ -37,13 +37,14 @@ function slowLoop() {
   return startAnalysisLoop(() => (ms += 1000));
 }
 
-test("an edit gets a headline first, and a small design's load change gets its details at once", async () => {
+test("a headline comes first, except for a load change while details are open", async () => {
   const { analyze, changeLoad, types, stages, reports } = startAnalysisLoop();
   await analyze(design(50, 60), { withCurve: true });
   await changeLoad(1.5, { withCurve: true });
-  expect(types()).toEqual(["headline", "details", "curve", "details"]);
+  await changeLoad(1.2, { showsDetails: true });
+  expect(types()).toEqual(["headline", "details", "curve", "headline", "details", "details"]);
   expect(stages[0]).toMatchObject({ headline: { loadLimit: { cause: "latency" } } });
-  expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.75, 6);
+  expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.6, 6);
 });
 
 test("auto-sized counts and the curve follow a load change, and max throughput stays", async () => {
@@ -155,13 +156,11 @@ function largeDesign(): Design {
   };
 }
 
-test("while the load slider moves, a large design's details are throttled, and they follow at rest", async () => {
-  let timeMs = 0;
-  const [moved, direct] = [startAnalysisLoop(() => timeMs), startAnalysisLoop()];
+test("while the load slider moves, a large design's details and risks wait for a pause", async () => {
+  const [moved, direct] = [startAnalysisLoop(), startAnalysisLoop()];
   await moved.analyze(largeDesign());
   moved.stages.length = 0;
   for (const load of [1.2, 1.5, 2.5, 3]) {
-    timeMs += 300;
     void moved.changeLoad(load, { showsDetails: load === 3 });
     await moved.untilCount(moved.stages.length + 2);
   }
@@ -169,7 +168,7 @@ test("while the load slider moves, a large design's details are throttled, and t
   expect(moved.stages.filter(({ type }) => type !== "loads")).toMatchObject([
     { headline: { load: 1.2 } },
     { headline: { load: 1.5 } },
-    { report: { load: 2.5 }, pending: 0 },
+    { headline: { load: 2.5 } },
     { report: { load: 3, risks: [] }, pending: unchecked },
     { headline: { load: 3.5 } },
     { report: { load: 3.5 }, pending: 0 },
