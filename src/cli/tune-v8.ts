@@ -20,6 +20,8 @@ export function tuneV8ForShortRun({ isFullReport }: { readonly isFullReport: boo
   setFlagsFromString(optimizerDelay);
   // Run the baseline compiler on each function immediately instead of in batches.
   setFlagsFromString("--no-baseline-batch-compilation");
+  // Most of the text syntax's regular expressions run only a few times, so interpret them at first.
+  setFlagsFromString("--regexp-tier-up-ticks=100");
   // Few objects survive a young-generation GC, so a parallel scavenge costs more than it saves.
   setFlagsFromString("--no-parallel-scavenge");
   // Grow the young generation to its full size at once, because most objects from startup survive each collection.
