@@ -231,7 +231,7 @@ test("a folder, added files, and pages change the preview", { tag: "@prove" }, a
 test("a load test result calibrates a design in one undo step", async ({ page }) => {
   const dialog = page.getByRole("dialog", { name: "Calibrate from measurements" });
   const inspector = page.getByRole("complementary", { name: "Inspector" });
-  const label = inspector.getByText("Calibrated", { exact: true });
+  const label = inspector.getByText("The calibrated service time");
   const samples = Array.from(
     { length: 300 },
     (_, index) => `${1_700_000_000_000 + index * 50},${20 + (index % 40)},home,true`,
@@ -269,7 +269,7 @@ test("a load test result calibrates a design in one undo step", async ({ page })
     await choose("run.jtl", result);
     await dialog.getByRole("button", { name: "Apply" }).click();
     await expect(inspector.getByRole("row", { name: /^p50 38\sms 3[7-9](?:\.\d)?\sms/ })).toBeVisible();
-    await expect(label.first()).toBeVisible();
+    await expect(label).toBeVisible();
   });
 
   await test.step("the measurements can be removed, and Undo also removes the settings", async () => {
