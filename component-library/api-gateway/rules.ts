@@ -1,5 +1,5 @@
 import { gatewayTimeoutRule } from "#src/core/component-api/gateway-timeout.ts";
-import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, failsConstantly, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { proxyRules } from "#src/core/component-api/rules/proxy/proxy-rules.ts";
@@ -34,9 +34,9 @@ const authenticationRoutingRule: FailureRule<{ readonly passesTo: string }> = {
     const misroutedFraction = authCall.callsPerSecond / node.metrics.completedPerSecond;
     return {
       title: `${node.name} misroutes requests to ${authCall.to.name}`,
-      nodes: [authCall.to.id],
-      edges: [authCall.id],
-      budgetImpact: { lost: misroutedFraction, minutesPerYear: minutesPerAverageYear },
+      nodes: [authCall.to],
+      edges: [authCall],
+      budgetImpact: failsConstantly(misroutedFraction),
       evidence: { shareThatEndsThere: misroutedFraction, requestsPerSecond: authCall.callsPerSecond },
       impact: `A gateway routes each request to one target, so ${formatPercent(misroutedFraction)} of requests (${formatRateOf(authCall.callsPerSecond)}) end at ${authCall.to.name} and never reach their service.`,
       detection: `${authCall.to.name} receives requests other than sign-ins.`,
@@ -69,7 +69,7 @@ const rateLimit: FailureRule<ApiGatewaySettings> = {
     const shareRejected = limit.rejectedPerSecond / limit.askedPerSecond;
     return {
       title: `${node.name} rate-limits legitimate traffic`,
-      budgetImpact: { lost: shareRejected, minutesPerYear: minutesPerAverageYear },
+      budgetImpact: failsConstantly(shareRejected),
       evidence: {
         askedPerSecond: limit.askedPerSecond,
         limitPerSecond: limit.ratePerSecond,
@@ -91,7 +91,6 @@ const minHeadroom = 2;
 const bottleneck: FailureRule<ApiGatewaySettings> = {
   id: "gateway.bottleneck",
   title: "Gateway is the bottleneck",
-  waitsForReview: true,
   firesWhen: "The gateway has less headroom than all of its targets and saturates below twice the current load.",
   source: "Newman 2021, Building Microservices, ch. 5: what a gateway should not do.",
   check({ node }) {
@@ -113,7 +112,7 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
     const isRateLimited = (node.metrics.rateLimit?.utilization ?? 0) > node.metrics.unclippedUtilization;
     return {
       title: `${node.name} saturates before its downstream services`,
-      budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(gatewayHeadroom) },
+      budgetImpact: fails(minutesAboveLoad(gatewayHeadroom)),
       evidence: {
         headroom: gatewayHeadroom,
         headroomBehind: nextBottleneck.headroom,

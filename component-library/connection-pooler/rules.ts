@@ -1,14 +1,16 @@
-import { totalPoolConnections } from "#src/core/component-api/rules/connection-pools.ts";
+import {
+  busyConnections,
+  pooledCallsTo,
+  totalPoolConnections,
+} from "#src/core/component-api/rules/connection-pools.ts";
 import { hangMinutesPerYear, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
-import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import type { PoolerSettings } from "./settings.ts";
 
 const source = "PgBouncer, pgbouncer.ini(5): pool_mode and max_client_conn.";
-
-const pooledIds = (calls: readonly CallFacts[]) => calls.flatMap(({ id, connections }) => (connections ? id : []));
 
 const sessionPoolExceeded: FailureRule<PoolerSettings> = {
   id: "pooler.session-pool-exceeded",
@@ -27,21 +29,18 @@ const sessionPoolExceeded: FailureRule<PoolerSettings> = {
         ? "wait until another connection closes"
         : `can wait ${formatDurationMs(waitTimeoutMs)} and then fail`;
     // Pools grow to their peak use and keep those connections, which is about three standard deviations above the mean.
-    const busy = sumBy(node.callees, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
+    const busy = busyConnections(node.callees);
     const load = (Math.sqrt(9 / 4 + servers) - 3 / 2) ** 2 / busy;
     return {
       title: `Client pools exceed the session pool of ${node.name}`,
-      edges: pooledIds(node.callers),
+      edges: pooledCallsTo(node),
       budgetImpact: { lost: 1 - servers / clients, minutesPerYear: minutesAboveLoad(load) + hangMinutesPerYear },
       evidence: { clientConnections: clients, serverConnections: servers },
       impact: `Clients can open ${formatCount(clients)} connections, and each keeps one of ${formatCount(servers)} server connections even while it's idle. Calls on the other ${formatCount(clients - servers)} ${outcome}.`,
       detection: `Clients wait at ${node.name} while its database connections are idle.`,
       response: "Restart the clients with smaller pools.",
       prevention: `Use transaction mode if clients don't rely on session state, such as SET or advisory locks. Otherwise, limit the client pools to ${formatCount(servers)} connections in total.`,
-      fix: {
-        title: `Switch ${node.name} to transaction mode`,
-        edit: { nodeSettings: { [node.id]: { poolMode: "transaction" } } },
-      },
+      fix: nodeFix(`Switch ${node.name} to transaction mode`, node, { poolMode: "transaction" }),
     };
   },
 };
@@ -49,7 +48,6 @@ const sessionPoolExceeded: FailureRule<PoolerSettings> = {
 const clientLimitExceeded: FailureRule<PoolerSettings> = {
   id: "pooler.client-limit-exceeded",
   title: "Client pools exceed a pooler's client limit",
-  waitsForReview: true,
   firesWhen: "The clients' pools together exceed the max client connections of all instances.",
   source,
   check({ node, settings: { instances, maxClientConnections } }) {
@@ -59,17 +57,14 @@ const clientLimitExceeded: FailureRule<PoolerSettings> = {
     const needed = Math.ceil(clients);
     return {
       title: `Client pools exceed the client connection limit of ${node.name}`,
-      edges: pooledIds(node.callers),
+      edges: pooledCallsTo(node),
       budgetImpact: { lost: 1 - limit / clients, minutesPerYear: minutesAboveLoad(1.4) + hangMinutesPerYear },
       evidence: { clientConnections: clients, maxClientConnections: limit },
       impact: `Clients can open ${formatCount(clients)} connections, but ${node.name} accepts ${formatCount(limit)}. Under load, ${formatPercent(1 - limit / clients)} of connections are rejected, and their calls fail.`,
       detection: `Client connections to ${node.name} approach ${formatCount(limit)}.`,
       response: "Raise the limit and reload the pooler.",
       prevention: "Let each instance accept all clients. An idle client connection uses little memory.",
-      fix: {
-        title: `Allow ${formatCount(needed)} client connections`,
-        edit: { nodeSettings: { [node.id]: { maxClientConnections: needed } } },
-      },
+      fix: nodeFix(`Allow ${formatCount(needed)} client connections`, node, { maxClientConnections: needed }),
     };
   },
 };

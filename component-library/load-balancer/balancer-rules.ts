@@ -1,48 +1,26 @@
-import {
-  expectedDowntimeMinutes,
-  minutesAboveLoad,
-  minutesPerAverageYear,
-} from "#src/core/component-api/rules/failure-impact.ts";
+import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
+import { singlePointRule } from "#src/core/component-api/rules/single-point.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
 
-export const singleBalancerRule: FailureRule<LoadBalancerSettings> = {
+export const singleBalancerRule = singlePointRule({
   id: "load-balancer.down",
   title: "Load balancer is a single point of failure",
-  waitsForReview: false,
   firesWhen: "A journey goes through a self-hosted load balancer that has one instance and no alternative.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 19: load balancing at the frontend.",
-  supersedes: ["structure.single-point-of-failure"],
-  check({ node, design }) {
-    const { name, metrics, outageErrorRates } = node;
-    // A managed load balancer isn't a single point of failure, because the provider runs it on many machines.
-    if (metrics.availabilityFrom === "service-level" || metrics.units > 1 || outageErrorRates.size === 0) return null;
-    const totalRate = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
-    const lost = sumBy(
-      design.journeys,
-      ({ id, offeredPerSecond }) => offeredPerSecond * (outageErrorRates.get(id) ?? 0),
-    );
-    const minutesPerYear = (1 - metrics.availability) * minutesPerAverageYear;
+  advise(node) {
+    // The provider of a managed load balancer runs it on many machines.
+    if (isManaged(node) || node.metrics.units > 1) return null;
     return {
-      title: `${name} has no failover instance`,
-      budgetImpact: { journeys: outageErrorRates, lost: 1, minutesPerYear: expectedDowntimeMinutes(metrics) },
-      evidence: {
-        shareOfTrafficLost: lost / totalRate,
-        requestsLostPerSecond: lost,
-        availability: metrics.availability,
-        downtimeMsPerYear: minutesPerYear * 60_000,
-      },
-      impact: `While ${name} is down, ${formatPercent(lost / totalRate)} of all requests (${formatRateOf(lost)}) fail. Expected downtime is ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} per year.`,
-      detection: `Traffic at ${name} drops below ${formatRateOf(lost / 2)} while clients are still sending.`,
       response: "Point the service's DNS record to another load balancer.",
       prevention: "Add a second instance with a shared IP address, or use DNS failover.",
       ...setInstancesFix(node, 2),
     };
   },
-};
+});
 
 /** Above this CPU utilization from handshakes, a surge of new connections leaves no capacity for requests. */
 const maxHandshakeUtilization = 0.7;
@@ -50,7 +28,6 @@ const maxHandshakeUtilization = 0.7;
 export const tlsOverloadRule: FailureRule<LoadBalancerSettings> = {
   id: "load-balancer.tls-overload",
   title: "TLS handshakes exhaust the CPU",
-  waitsForReview: true,
   firesWhen: "TLS handshakes use more than 70% of the CPU.",
   source: "Ristić 2022, Bulletproof TLS and PKI, ch. 10: the cost of a handshake.",
   check({ node, settings }) {
@@ -78,7 +55,7 @@ export const tlsOverloadRule: FailureRule<LoadBalancerSettings> = {
       response: "Rate-limit new connections, and increase the keep-alive timeout.",
       prevention: "Use TLS session resumption, persistent connections, elliptic curve keys, or more cores.",
       ...setInstancesFix(node, Math.ceil((settings.instances * handshakeUtilization) / maxHandshakeUtilization)),
-      ...(node.isSet("handshakeMs") ? {} : { assumes: ["handshakeMs"] }),
+      assumes: ["handshakeMs"],
     };
   },
 };

@@ -99,7 +99,7 @@ testRules("load-balancer", {
   "gateway.answer-limit": timeoutRuleCase("load-balancer"),
   "load-balancer.down": {
     fires: selfHostedDesign(1),
-    evidence: { availability: 0.99, requestsLostPerSecond: 30, shareOfTrafficLost: 0.75 },
+    evidence: { availability: 0.99, journeysLost: 1 },
     silent: selfHostedDesign(2),
   },
   "load-balancer.shallow-health-check": {

@@ -1,7 +1,10 @@
+import { checklistRule } from "#src/core/component-api/rules/checklist-rule.ts";
 import { failureMinutesPerYear, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { type FailureRule, solveWhatIf, type WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
+import { findTightestSlo, instancesOf, isMet, latencySlosOf } from "#src/core/component-api/rules/node-queries.ts";
 import { countTargetInstances, targetsOf } from "#src/core/component-api/rules/proxy/targets.ts";
-import type { CallFacts, ChangedDesign, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { CallFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { checksDependencies } from "#src/core/component-api/upstream-settings.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { listedCalls } from "#src/core/design/route.ts";
@@ -20,24 +23,25 @@ import type { LoadBalancerSettings } from "./settings.ts";
 /** Estimated time for an operator to notice and restart a hung target. */
 const minutesToNotice = 30;
 
-export const shallowHealthCheckRule: FailureRule<LoadBalancerSettings> = {
+export const shallowHealthCheckRule = checklistRule<LoadBalancerSettings>({
   id: "load-balancer.shallow-health-check",
   title: "Hung target still receives requests",
-  waitsForReview: true,
   firesWhen: "Health checks test only the connection, or are disabled, and there is no passive ejection.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 20: unhealthy tasks and lame duck state.",
-  check({ node, settings }) {
+  setting: "healthCheck",
+  safe: ["request"],
+  fix: "Use an application-level health check",
+  describe({ node, settings }) {
     const instances = countTargetInstances(node);
-    if (settings.healthCheck === "request" || checksDependencies(settings) || instances === 0) return null;
+    if (checksDependencies(settings) || instances === 0) return null;
     // Passive ejection removes an instance whose requests time out.
     if (settings.ejectAfterFailures > 0) return null;
-    if (settings.healthCheck === "not-stated") return { needs: ["healthCheck"] };
     const perInstance = node.metrics.arrivalsPerSecond / instances;
     const detectionMs = settings.healthCheckIntervalMs * settings.failedChecks;
     const mtbfHours = Math.min(...targetsOf(node).map(({ to }) => Number(to.settings["mtbfHours"])));
     return {
       title: `${node.name} can't detect a hung instance`,
-      nodes: targetsOf(node).map(({ to }) => to.id),
+      nodes: targetsOf(node).map(({ to }) => to),
       budgetImpact: {
         lost: 1 / instances,
         minutesPerYear: failureMinutesPerYear(mtbfHours / instances, minutesToNotice),
@@ -49,16 +53,12 @@ export const shallowHealthCheckRule: FailureRule<LoadBalancerSettings> = {
         requestsLostWithRequestChecks: (perInstance * detectionMs) / 1000,
       },
       impact: `If one of the ${instances} instances hangs, its requests fail until an operator notices. An application-level health check would remove it after ${formatDurationMs(detectionMs)}.`,
-      detection: `One target's error rate exceeds ${formatPercent(0.05)} while the others have no errors.`,
+      detection: "One target's error rate exceeds 5% while the others have no errors.",
       response: "Remove the target manually and restart it.",
       prevention: "Use an application-level health check with a short timeout.",
-      fix: {
-        title: "Use an application-level health check",
-        edit: { nodeSettings: { [node.id]: { healthCheck: "request" } } },
-      },
     };
   },
-};
+});
 
 /** Load counts as uneven if the busiest instance exceeds the mean utilization by this factor. */
 const unevenFactor = 1.2;
@@ -66,7 +66,6 @@ const unevenFactor = 1.2;
 export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
   id: "load-balancer.uneven",
   title: "Load is uneven across targets",
-  waitsForReview: true,
   firesWhen: "Among copies of the same type, the busiest is more than 20% above the mean and above 50% utilization.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 20: load balancing in the datacenter.",
   supersedes: ["node.above-safe-line"],
@@ -79,15 +78,14 @@ export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
         mean: to.metrics.demandUtilization / (to.metrics.imbalance?.busiestOverMean ?? 1),
         hottest: to.metrics.demandUtilization,
       }));
-    const [first] = loads;
+    const busiest = maxBy(loads, (load) => load.hottest);
     // Targets of different types aren't expected to have equal utilization.
-    if (first === undefined || loads.some(({ to }) => to.kind !== first.to.kind)) return null;
+    if (busiest === undefined || loads.some(({ to }) => to.kind !== busiest.to.kind)) return null;
     const mean = sumBy(loads, (load) => load.mean) / loads.length;
-    const busiest = loads.reduce((worstSoFar, load) => (load.hottest > worstSoFar.hottest ? load : worstSoFar));
     if (busiest.hottest <= unevenFactor * mean || busiest.hottest <= 0.5) return null;
     return {
       title: `${node.name} sends disproportionate load to ${busiest.to.name}`,
-      nodes: [busiest.to.id],
+      nodes: [busiest.to],
       budgetImpact: { lost: 1 / loads.length, minutesPerYear: minutesAboveLoad(1 / busiest.hottest) },
       evidence: {
         busiestOverMean: busiest.hottest / mean,
@@ -111,7 +109,6 @@ const slowFactor = 10;
 export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
   id: "load-balancer.slow-backend",
   title: "One slow instance breaks a latency SLO",
-  waitsForReview: true,
   firesWhen: "A journey that meets its latency SLO misses it if one target instance is 10 times slower.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM).",
   *check({ node, settings }) {
@@ -122,17 +119,14 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
     const connections = (settings.maxConnectionsPerInstance ?? Number.POSITIVE_INFINITY) * settings.instances;
     if (connections <= Number(mainTarget.to.settings["concurrency"])) return null;
     const atRiskVisits = node.visits.filter(({ journey }) => mayMissSlo(journey, mainTarget.to));
-    const scenario = atRiskVisits.length === 0 ? null : buildSlowInstanceScenario(mainTarget);
-    const slowed = scenario === null ? null : yield* solveWhatIf(scenario);
-    const worst =
-      slowed === null
-        ? null
-        : findWorstMissedSlo(
-            atRiskVisits.map(({ journey }) => journey),
-            slowed,
-          );
-    if (worst === null) return null;
-    const { journey, percentile, ms, actualMs, degradedMs } = worst;
+    const slowed = atRiskVisits.length === 0 ? null : yield* solveWhatIf(buildSlowInstanceScenario(mainTarget));
+    if (slowed === null) return null;
+    const worst = findTightestSlo(
+      latencySlosOf(atRiskVisits).filter(isMet),
+      ({ journey, percentile }) => slowed.journey(journey.id)?.latencyMs(percentile) ?? null,
+    );
+    if (!worst?.isMissed) return null;
+    const { journey, percentile, ms, actualMs, afterMs: degradedMs } = worst;
     const consequence =
       degradedMs === null
         ? "Its queue grows without bound."
@@ -142,7 +136,7 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
         degradedMs === null
           ? `A slow instance of ${mainTarget.to.name} still receives its full traffic`
           : `One slow instance of ${mainTarget.to.name} makes ${journey.name} miss its SLO`,
-      nodes: [mainTarget.to.id],
+      nodes: [mainTarget.to],
       // Almost any sketch has this risk, because round robin is the default.
       ...(node.definition.guessed !== undefined && { maxSeverity: "low" }),
       assumes: effectivePolicy(settings) === settings.policy && !node.isSet("policy") ? ["policy"] : [],
@@ -160,14 +154,11 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
         policy: effectivePolicy(settings),
       },
       impact: `If one of the ${instances} instances becomes ${slowFactor} times slower, ${effectivePolicy(settings)} routing still sends it ${formatPercent(1 / instances)} of the requests. ${consequence}`,
-      detection: `One target's latency exceeds ${formatMultiple(3)} the median of all targets.`,
+      detection: "One target's latency exceeds 3× the median of all targets.",
       response: "Remove the slow target.",
       prevention:
         "Use least-connections routing, and eject failing targets. Otherwise, a target that fails fast has the fewest connections and attracts all traffic.",
-      fix: {
-        title: "Use least-connections routing",
-        edit: { nodeSettings: { [node.id]: { policy: "least-connections" } } },
-      },
+      fix: nodeFix("Use least-connections routing", node, { policy: "least-connections" }),
     };
   },
 };
@@ -186,7 +177,7 @@ function mayMissSlo({ targets }: JourneyFacts, { metrics }: NodeFacts): boolean 
  * becomes a separate node.
  */
 function buildSlowInstanceScenario({ id, from, to, definition, weight }: CallFacts): WhatIfQuery {
-  const instances = to.metrics.instances ?? 1;
+  const instances = instancesOf(to);
   if (instances < 2) return { effects: [{ type: "slow", target: to.id, amount: slowFactor }] };
   const slowNodeId = `${to.id}-slow`;
   const { latencyMs, capacityPerSecond } = to.settings;
@@ -222,25 +213,4 @@ function buildSlowInstanceScenario({ id, from, to, definition, weight }: CallFac
       edgeSettings: { [id]: { weight: (weight * (instances - 1)) / instances } },
     },
   };
-}
-
-interface MissedSlo {
-  readonly journey: JourneyFacts;
-  readonly percentile: number;
-  readonly ms: number;
-  readonly actualMs: number | null;
-  /** Latency with the slow instance, or null if it's unbounded. */
-  readonly degradedMs: number | null;
-}
-
-function findWorstMissedSlo(journeys: readonly JourneyFacts[], slowed: ChangedDesign): MissedSlo | null {
-  const sloRatio = ({ degradedMs, ms }: MissedSlo): number => (degradedMs ?? Number.POSITIVE_INFINITY) / ms;
-  const missed = journeys.flatMap((journey) =>
-    journey.targets.flatMap(({ percentile, ms, actualMs }): readonly MissedSlo[] => {
-      if (actualMs === null || actualMs > ms) return [];
-      const degradedMs = slowed.journey(journey.id)?.latencyMs(percentile) ?? null;
-      return degradedMs === null || degradedMs > ms ? [{ journey, percentile, ms, actualMs, degradedMs }] : [];
-    }),
-  );
-  return maxBy(missed, sloRatio) ?? null;
 }

@@ -7,8 +7,9 @@ import { partitionedBy, splitsRanges } from "#src/core/component-api/partitionin
 import { preset } from "#src/core/component-api/preset.ts";
 import { failoverOf, standbyReliability, toReplica } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
-import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { servingOfShards } from "#src/core/component-api/sharding.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
@@ -23,7 +24,6 @@ import { deriveSpanner, spannerOf } from "./spanner.ts";
 const missingIndexRule: FailureRule<RelationalDatabaseSettings> = {
   id: "database.unfit-index",
   title: "Missing index type",
-  waitsForReview: true,
   firesWhen:
     "The database gets range, non-leading column, full-text, or spatial queries but has no index of the required type.",
   source: "PostgreSQL documentation, Index Types.",
@@ -36,18 +36,17 @@ const missingIndexRule: FailureRule<RelationalDatabaseSettings> = {
     const indexNames = missingIndexes.map(({ index }) => index).join(" and ");
     return {
       title: `${name} has no index for ${missingIndexes.map(({ queryType }) => queryType).join(" and ")} queries`,
-      budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(1 / metrics.offeredUtilization) },
+      budgetImpact: fails(minutesAboveLoad(1 / metrics.offeredUtilization)),
       evidence: { shareOfReads, scansPerSecond, utilization },
       impact: `${formatRateOf(scansPerSecond, "reads")} scan a whole table, and each costs ${formatMultiple(settings.scanWork)} an indexed read. These scans require ${formatPercent(utilization)} of the capacity of ${name}.`,
       detection: "Query plans show full table scans on indexed tables.",
       response: "Throttle these queries, or send them to a replica.",
       prevention: `Add ${indexNames}. Each index makes writes more expensive.`,
-      fix: {
-        title: `Add ${indexNames} to ${name}`,
-        edit: {
-          nodeSettings: { [id]: Object.fromEntries(missingIndexes.map(({ setting, value }) => [setting, value])) },
-        },
-      },
+      fix: nodeFix(
+        `Add ${indexNames} to ${name}`,
+        id,
+        Object.fromEntries(missingIndexes.map(({ setting, value }) => [setting, value])),
+      ),
     };
   },
 };

@@ -1,16 +1,14 @@
-import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { checklistRule } from "#src/core/component-api/rules/checklist-rule.ts";
+import { fails, failureMinutesPerYear, partitionMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
-
-/** Estimated time that the network is partitioned, assuming one incident per year. */
-const partitionMinutesPerYear = 15;
 
 export const splitBrain: FailureRule<SearchIndexSettings> = {
   id: "search.split-brain",
   title: "Quorum loss or split brain",
-  waitsForReview: true,
   firesWhen: "The cluster has exactly two master-eligible nodes, or elects a leader without a majority.",
   source: "Elastic, Elasticsearch guide: quorum-based decision making, resilience in small clusters.",
   check({ node, settings }) {
@@ -28,8 +26,8 @@ export const splitBrain: FailureRule<SearchIndexSettings> = {
         ? `${name} is at risk of split brain`
         : `${name} loses quorum if one of its two master-eligible nodes fails`,
       budgetImpact: canSplitBrain
-        ? { journeys: writersOf(node), lost: 1, minutesPerYear: partitionMinutesPerYear }
-        : { lost: 1, minutesPerYear: failureMinutesPerYear(settings.mtbfHours / 2, settings.mttrMinutes) },
+        ? fails(partitionMinutesPerYear, writersOf(node))
+        : fails(failureMinutesPerYear(settings.mtbfHours / 2, settings.mttrMinutes)),
       evidence: { leaders, majority, failuresTolerated: canSplitBrain ? 0 : leaders - majority, writesPerSecond },
       impact: canSplitBrain
         ? `If a network partition splits the ${formatCount(leaders)} master-eligible nodes, both sides keep indexing (${formatRateOf(writesPerSecond, "writes")}). One side's writes are lost when the partition heals.`
@@ -40,11 +38,8 @@ export const splitBrain: FailureRule<SearchIndexSettings> = {
         : "Restore the failed node first.",
       prevention: "Run three master-eligible nodes in three zones. The third can be a small node with no data.",
       fix: canSplitBrain
-        ? {
-            title: "Require a majority for leader election",
-            edit: { nodeSettings: { [node.id]: { fencing: "fenced" } } },
-          }
-        : { title: "Add a third master-eligible node", edit: { nodeSettings: { [node.id]: { leaders: 3 } } } },
+        ? nodeFix("Require a majority for leader election", node, { fencing: "fenced" })
+        : nodeFix("Add a third master-eligible node", node, { leaders: 3 }),
     };
   },
 };
@@ -52,26 +47,25 @@ export const splitBrain: FailureRule<SearchIndexSettings> = {
 /** Estimated downtime per year, assuming one incident every two years that requires a reindex. */
 const mappingExplosionMinutesPerYear = 120;
 
-export const mappingExplosion: FailureRule<SearchIndexSettings> = {
+export const mappingExplosion = checklistRule<SearchIndexSettings>({
   id: "search.mapping-explosion",
   title: "Mapping explosion",
-  waitsForReview: true,
   firesWhen: "The index maps every new document field, with no limit.",
   source: "Elastic, Elasticsearch guide: mapping limit settings, mapping explosion.",
-  check({ node, settings }) {
+  setting: "newFields",
+  safe: ["limited", "refused"],
+  fix: "Limit the number of fields",
+  describe({ node }) {
     const { name, writesPerSecond } = node;
     if (writesPerSecond === 0) return null;
-    if (settings.newFields === "not-stated") return { needs: ["newFields"] };
-    if (settings.newFields !== "indexed") return null;
     return {
       title: `${name} has no limit on indexed fields`,
-      budgetImpact: { lost: 1, minutesPerYear: mappingExplosionMinutesPerYear },
+      budgetImpact: fails(mappingExplosionMinutesPerYear),
       evidence: { documentsPerSecond: writesPerSecond, documentsPerDay: writesPerSecond * 86_400 },
       impact: `If a client uses IDs as field names, each document adds fields, at up to ${formatRateOf(writesPerSecond, "documents")}. The mapping grows until every node runs out of memory.`,
       detection: `${name} has more than 1,000 fields.`,
       response: "Block the client, and reindex without its fields.",
       prevention: "Define an explicit mapping with a field limit, and store other fields without indexing them.",
-      fix: { title: "Limit the number of fields", edit: { nodeSettings: { [node.id]: { newFields: "limited" } } } },
     };
   },
-};
+});

@@ -1,7 +1,8 @@
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { degrades, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
+import { requestFractionsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatBytes, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatBytes, formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
 
 /** Estimated fraction of queries that look for a document written in the last few seconds. */
@@ -13,7 +14,6 @@ const minutesToAddMemory = 1440;
 export const indexLag: FailureRule<SearchIndexSettings> = {
   id: "search.index-lag",
   title: "Indexing lag",
-  waitsForReview: true,
   firesWhen: "The time from receiving a message to the next index refresh exceeds the freshness target.",
   source: "Elastic, Elasticsearch guide: near real-time search.",
   check({ node, settings }) {
@@ -31,9 +31,9 @@ export const indexLag: FailureRule<SearchIndexSettings> = {
     const readers = node.visits.filter(({ perSecond, writesPerSecond }) => perSecond > writesPerSecond);
     return {
       title: `Indexing lag in ${node.name} exceeds the freshness target`,
-      nodes: consumers.map(({ id }) => id),
+      nodes: consumers,
       budgetImpact: {
-        journeys: new Map(readers.map(({ journey, share }) => [journey.id, share])),
+        journeys: requestFractionsOf(readers),
         degraded: lagMs === null ? 1 : recentDocumentQueryFraction,
         minutesPerYear: minutesPerAverageYear,
       },
@@ -56,7 +56,6 @@ function meanLatencyMs({ metrics }: NodeFacts): number {
 export const memoryPressure: FailureRule<SearchIndexSettings> = {
   id: "search.memory-pressure",
   title: "Index outgrows memory",
-  waitsForReview: true,
   firesWhen: "The working set exceeds the available memory within the planning horizon.",
   source: "Elastic, Elasticsearch guide: tune for search speed, memory for the file system cache.",
   check({ node, settings }) {
@@ -73,10 +72,9 @@ export const memoryPressure: FailureRule<SearchIndexSettings> = {
       : `will exceed memory in ${formatCount(Math.ceil(memory.fullAfterDays))} days`;
     return {
       title: `${name} outgrows its memory`,
-      budgetImpact: {
-        degraded: 1,
-        minutesPerYear: exceedsMemory ? minutesPerAverageYear : (minutesToAddMemory * 365) / Math.max(365, horizonDays),
-      },
+      budgetImpact: degrades(
+        exceedsMemory ? minutesPerAverageYear : (minutesToAddMemory * 365) / Math.max(365, horizonDays),
+      ),
       evidence: {
         indexBytes: storedBytes,
         indexBytesAtHorizon: bytesAtHorizon,
@@ -84,7 +82,7 @@ export const memoryPressure: FailureRule<SearchIndexSettings> = {
         daysToFull: memory.fullAfterDays,
       },
       impact: `The working set ${memoryStatus} (${formatBytes(memoryBytes)} available). Queries that read from disk are many times slower. The index grows from ${formatBytes(storedBytes)} to ${formatBytes(bytesAtHorizon)} over the planning horizon.`,
-      detection: `${name} reads from disk, and memory usage exceeds ${formatPercent(0.8)}.`,
+      detection: `${name} reads from disk, and memory usage exceeds 80%.`,
       response: "Close unused indexes, oldest first.",
       prevention: "Add memory or nodes early, index fewer fields, and move old documents to a separate index.",
     };

@@ -1,5 +1,7 @@
-import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
+import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatUtilization } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
@@ -13,7 +15,6 @@ const expensiveQueryMinutesPerYear = 60;
 export const queryOfDeath: FailureRule<SearchIndexSettings> = {
   id: "search.query-of-death",
   title: "Query of death",
-  waitsForReview: true,
   firesWhen:
     "The query timeout is missing, or so long that 0.1% of queries running to the timeout would saturate the index.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: queries of death.",
@@ -30,7 +31,7 @@ export const queryOfDeath: FailureRule<SearchIndexSettings> = {
     const suggestedTimeoutMs = floorToOneDigit(saturatingQueryMs / 2);
     return {
       title: `A few expensive queries can saturate ${node.name}`,
-      budgetImpact: { lost: 1, minutesPerYear: expensiveQueryMinutesPerYear },
+      budgetImpact: fails(expensiveQueryMinutesPerYear),
       evidence: {
         costFactor: factor,
         queryMsThatFills: saturatingQueryMs,
@@ -41,10 +42,9 @@ export const queryOfDeath: FailureRule<SearchIndexSettings> = {
       detection: `Queries run longer than ${formatDurationMs(suggestedTimeoutMs)}.`,
       response: "Cancel the running queries, and block the query pattern in the calling service.",
       prevention: "Set a server-side query timeout, and disallow leading wildcards and deep pagination.",
-      fix: {
-        title: `Set the query timeout to ${formatDurationMs(suggestedTimeoutMs)}`,
-        edit: { nodeSettings: { [node.id]: { queryTimeoutMs: suggestedTimeoutMs } } },
-      },
+      fix: nodeFix(`Set the query timeout to ${formatDurationMs(suggestedTimeoutMs)}`, node, {
+        queryTimeoutMs: suggestedTimeoutMs,
+      }),
     };
   },
 };
@@ -61,13 +61,12 @@ const imbalanceThreshold = 1.2;
 export const shardImbalance: FailureRule<SearchIndexSettings> = {
   id: "search.shard-imbalance",
   title: "Hot search node",
-  waitsForReview: true,
   firesWhen: "The busiest node is more than 20% above the mean load and above 50% utilization.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM 56): selective replication of hot items.",
   supersedes: ["structure.hot-shard", "node.above-safe-line"],
   check({ node }) {
     const { imbalance, demandUtilization: busiest } = node.metrics;
-    const instances = node.metrics.instances ?? 1;
+    const instances = instancesOf(node);
     if (imbalance === null) return null;
     const { busiestOverMean } = imbalance;
     const demandUtilization = busiest / busiestOverMean;

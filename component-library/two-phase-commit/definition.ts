@@ -5,8 +5,9 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { failoverOf, failoverSettings, standbyReliability, standbys } from "#src/core/component-api/replication.ts";
-import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
@@ -48,7 +49,6 @@ interface CoordinatorSettings {
 const blockedParticipants: FailureRule<CoordinatorSettings> = {
   id: "two-phase-commit.blocked",
   title: "Coordinator failure blocks participants",
-  waitsForReview: true,
   firesWhen: "A coordinator with active participants has no second instance or standby.",
   source: "Gray and Lamport 2006, Consensus on Transaction Commit (ACM TODS 31): two-phase commit blocks.",
   check({ node, settings: { instances, standbys, mtbfHours, mttrMinutes } }) {
@@ -57,14 +57,14 @@ const blockedParticipants: FailureRule<CoordinatorSettings> = {
     const downMs = mttrMinutes * 60_000;
     return {
       title: `If ${node.name} fails, prepared transactions stay locked`,
-      nodes: participants.map(({ to }) => to.id),
-      budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(mtbfHours, mttrMinutes) },
+      nodes: participants.map(({ to }) => to),
+      budgetImpact: fails(failureMinutesPerYear(mtbfHours, mttrMinutes)),
       evidence: { participants: participants.length, lockedMs: downMs, transactionsPerSecond: node.writesPerSecond },
       impact: `A prepared participant can't commit or abort without the coordinator. If ${node.name} fails between prepare and commit at ${formatRateOf(node.writesPerSecond, "transactions")}, row locks on ${formatCountOf(participants.length, "participant")} block other transactions for ${formatDurationMs(downMs)}.`,
       detection: "Transactions stay in the prepared state for more than a minute.",
       response: `Restore ${node.name} with its log. Don't resolve transactions manually while it might still recover.`,
       prevention: "Add a standby that reads the decision log, or use a saga, which releases locks between steps.",
-      fix: { title: `Add a standby to ${node.name}`, edit: { nodeSettings: { [node.id]: { standbys: 1 } } } },
+      fix: nodeFix(`Add a standby to ${node.name}`, node, { standbys: 1 }),
     };
   },
 };

@@ -1,4 +1,4 @@
-import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, failsConstantly, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -24,9 +24,7 @@ const connectionLimit: FailureRule<WebsocketGatewaySettings> = {
     return {
       title: `${name} ${isExceeded ? "exceeds" : "is near"} its connection limit`,
       ...(!isExceeded && { waitsForReview: true }),
-      budgetImpact: isExceeded
-        ? { lost: 1 - 1 / utilization, minutesPerYear: minutesPerAverageYear }
-        : { lost: 1, minutesPerYear: minutesAboveLoad(1 / utilization) },
+      budgetImpact: isExceeded ? failsConstantly(1 - 1 / utilization) : fails(minutesAboveLoad(1 / utilization)),
       evidence: { connections, maxConnections },
       impact: `This load implies ${formatCount(connections)} open connections, and the limit is ${formatCount(maxConnections)}.${rejected}`,
       detection: `Open connections at ${name} above ${formatPercent(utilizationTarget)} of the limit.`,

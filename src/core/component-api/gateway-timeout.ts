@@ -1,7 +1,7 @@
 import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import { minutesPerAverageYear } from "./rules/failure-impact.ts";
+import { failsConstantly } from "./rules/failure-impact.ts";
 import type { FailureRule } from "./rules/failure-rule.ts";
 
 export const longestAnswerMs = optionalQuantity({
@@ -39,10 +39,7 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
     const timeoutsPerSecond = sumBy(calls, ({ call, ratio }) => ratio * call.callsPerSecond);
     return {
       title: `${node.name} times out on calls to ${worst.call.to.name}`,
-      budgetImpact: {
-        lost: Math.min(1, timeoutsPerSecond / node.metrics.arrivalsPerSecond),
-        minutesPerYear: minutesPerAverageYear,
-      },
+      budgetImpact: failsConstantly(Math.min(1, timeoutsPerSecond / node.metrics.arrivalsPerSecond)),
       evidence: { longestAnswerMs: limitMs, share: worst.ratio },
       impact: `${formatPercent(worst.ratio, { digits: 2 })} of these calls take longer than its ${formatDurationMs(limitMs)} timeout. They fail while ${worst.call.to.name} continues to process them.`,
       detection: `HTTP 504 responses from ${node.name}.`,

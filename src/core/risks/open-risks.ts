@@ -1,7 +1,7 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   hangingDependencyKey,
@@ -14,7 +14,7 @@ import {
 
 const noRisks: readonly Risk[] = [];
 const openRisksCache = new WeakMap<readonly Risk[], readonly Risk[]>();
-const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string, readonly Risk[]>>();
+const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string | undefined, readonly Risk[]>>();
 
 /**
  * Returns a report's risks, most harmful first, without accepted risks and hints. Lists show them through
@@ -29,7 +29,7 @@ export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] 
 /** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
 export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {
   const risks = openRisks(findings);
-  const byNode = getOrCreate(byNodeCache, risks, () => groupByNode(risks));
+  const byNode = getOrCreate(byNodeCache, risks, () => groupBy(risks, ({ nodes }) => nodes[0]));
   return byNode.get(nodeId) ?? noRisks;
 }
 
@@ -61,16 +61,6 @@ export function isOverload(risk: Risk): boolean {
 
 export function formatRiskCount(count: number): string {
   return formatCountOf(count, "risk");
-}
-
-function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {
-  const byNode = new Map<string, Risk[]>();
-  for (const risk of risks) {
-    const [id] = risk.nodes;
-    if (id === undefined) continue;
-    appendTo(byNode, id, risk);
-  }
-  return byNode;
 }
 
 /** Every list of risks has this order. */

@@ -63,7 +63,8 @@ export class RiskSearch {
     this.solve = querySolver(analysis, catalog, report.load);
     this.budget = stageBudget(analysis.prepared, SOLUTIONS_PER_NODE * report.nodes.length);
     this.design = createDesignFacts(analysis, report);
-    const { design } = analysis.compiled.resolved;
+    const { resolved } = analysis.compiled;
+    const { design } = resolved;
     // Rules need metrics, and an unsolved report has none.
     if (report.isUnsolved === true) {
       this.accepted = new Map();
@@ -74,7 +75,7 @@ export class RiskSearch {
     const nameOf = (id: string): string => nodeName(design, id);
     for (const rule of structuralRules) {
       this.supersedes.set(rule.id, rule.supersedes ?? []);
-      const context = { design: this.design, analysis, catalog, report, nameOf, solve: this.solve };
+      const context = { design: this.design, analysis, resolved, catalog, report, nameOf, solve: this.solve };
       const outcome = this.check(() => rule.check(context)) ?? [];
       if ("next" in outcome) this.pendingSearches.push({ rule, search: outcome });
       else this.addStructuralFindings(rule, outcome);

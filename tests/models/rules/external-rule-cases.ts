@@ -25,7 +25,7 @@ export function externalRuleCases(kind: string): Readonly<Record<string, RuleCas
   return {
     "external.down": {
       fires: callerDesign({ mtbfHours: 99, mttrMinutes: 60 }),
-      evidence: { availability: 0.99, availabilityWithoutIt: 1, availabilityOfService: 0.99 },
+      evidence: { availability: 0.99, journeysLost: 1 },
       silent: callerDesign({ mtbfHours: 99, mttrMinutes: 60 }, { circuitBreaker: true }),
     },
     "external.rate-limited": {

@@ -101,7 +101,7 @@ export const invalidKind: KindFolder = {
     returnMs: () => null,
     failover: () => null,
     rateLimit: () => null,
-    rules: [{ id: "Down", title: "", waitsForReview: true, firesWhen: "", source: "", check: () => null }],
+    rules: [{ id: "Down", title: "", firesWhen: "", source: "", check: () => null }],
     managedService: () => null,
     caption: () => " ",
   },

@@ -1,7 +1,8 @@
 import { formatBytes } from "#src/core/util/format.ts";
 import { findMachine } from "../deployment/machines.ts";
-import { minutesPerAverageYear } from "../rules/failure-impact.ts";
+import { failsConstantly } from "../rules/failure-impact.ts";
 import type { FailureRule } from "../rules/failure-rule.ts";
+import { nodeFix } from "../rules/rule-helpers.ts";
 import { servedModelOf, smallestGpuMachine } from "./model-server.ts";
 import { precisions, requiredBytes, usableBytes } from "./roofline.ts";
 
@@ -29,13 +30,13 @@ export const modelMemoryRule: FailureRule<{ readonly machine: string; readonly h
         : precision && { title: `Quantize the model of ${node.name} to ${precision}`, values: { precision } };
     return {
       title: `The model of ${node.name} doesn't fit in ${machine.gpu === null ? "memory" : "GPU memory"}`,
-      budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
+      budgetImpact: failsConstantly(),
       evidence: { neededBytes, availableBytes },
       impact: `At ${job.precision} precision, the model needs ${formatBytes(neededBytes)}, but ${machine.id} has ${formatBytes(availableBytes)} available. The server can't run it, and more instances don't help. The metrics assume one request at a time.`,
       detection: `Out-of-memory errors when ${node.name} starts.`,
       response: "Roll back to a smaller model.",
       prevention: `Use more GPU memory per instance, or ${precision === undefined ? "a smaller model" : `${precision} precision`}.`,
-      ...(change && { fix: { title: change.title, edit: { nodeSettings: { [node.id]: change.values } } } }),
+      ...(change && { fix: nodeFix(change.title, node, change.values) }),
     };
   },
 };

@@ -1,6 +1,7 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { maxOpenConnections } from "../pooling.ts";
+import { instancesOf } from "./node-queries.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
 
 export function isPooler({ kind }: NodeFacts): boolean {
@@ -15,7 +16,7 @@ export function maxInstancesOf({ metrics, settings }: NodeFacts): number {
 /** Returns the connections that a caller's pools can open to one database server, at its max instance count. */
 export function maxPoolConnections(call: CallFacts): number {
   const { from, connections } = call;
-  const size = ((connections?.size ?? 0) * maxInstancesOf(from)) / (from.metrics.instances ?? 1) / poolsIn(call);
+  const size = ((connections?.size ?? 0) * maxInstancesOf(from)) / instancesOf(from) / poolsIn(call);
   const clientConnections = (client: CallFacts) => (client.connections === null ? null : maxPoolConnections(client));
   return maxOpenConnections(size, isPooler(from) ? from.callers.map(clientConnections) : null);
 }
@@ -43,4 +44,11 @@ export function resizePools(sizes: readonly (readonly [call: CallFacts, size: nu
       nodeSettings: Object.fromEntries(onPoolers.map(([{ from }, poolSize]) => [from.id, { poolSize }])),
     }),
   };
+}
+
+export const pooledCallsTo = ({ callers }: NodeFacts): readonly CallFacts[] =>
+  callers.filter(({ connections }) => connections !== null);
+
+export function busyConnections(calls: readonly CallFacts[]): number {
+  return sumBy(calls, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
 }

@@ -4,7 +4,7 @@ import type { Severity } from "#src/core/results/finding.ts";
 /** A failure's effect on requests, and its expected duration per year. */
 export interface FailureImpact {
   /** Fraction of requests affected, by journey ID. Defaults to all requests that reach the node. */
-  readonly journeys?: ReadonlyMap<string, number>;
+  readonly journeys?: ReadonlyMap<string, number> | undefined;
   /** Fraction of affected requests that fail. */
   readonly lost?: number;
   /** Fraction of affected requests that are slow or stale. */
@@ -16,6 +16,24 @@ export interface FailureImpact {
 
 /** Based on a 365.25-day year. */
 export const minutesPerAverageYear = 525_960;
+
+/** The affected requests fail for this long each year. */
+export function fails(minutesPerYear: number, journeys?: FailureImpact["journeys"]): FailureImpact {
+  return { lost: 1, minutesPerYear, journeys };
+}
+
+/** The affected requests are slow or stale for this long each year. */
+export function degrades(minutesPerYear: number, journeys?: FailureImpact["journeys"]): FailureImpact {
+  return { degraded: 1, minutesPerYear, journeys };
+}
+
+/** This fraction of the affected requests fails all year. */
+export function failsConstantly(lost = 1): FailureImpact {
+  return { lost, minutesPerYear: minutesPerAverageYear };
+}
+
+/** Returns the minutes per year that something with this availability is down. */
+export const downtimeMinutes = (availability: number): number => (1 - availability) * minutesPerAverageYear;
 
 /** Estimated weight of a slow or stale response relative to a failed one. */
 const degradedWeight = 0.25;
@@ -74,11 +92,14 @@ export function actualDowntimeFactor({ availabilityFrom }: Pick<NodeReport, "ava
 
 /** Returns a node's expected downtime in minutes per year. */
 export function expectedDowntimeMinutes(metrics: Pick<NodeReport, "availability" | "availabilityFrom">): number {
-  return (1 - metrics.availability) * minutesPerAverageYear * actualDowntimeFactor(metrics);
+  return downtimeMinutes(metrics.availability) * actualDowntimeFactor(metrics);
 }
 
 /** Estimate: a node hangs or slows down severely for 30 minutes, twice a year. */
 export const hangMinutesPerYear = 60;
+
+/** Estimate: one network partition per year. */
+export const partitionMinutesPerYear = 15;
 
 /** Estimated time for operators to detect a sustained overload and shed enough load. */
 export const minutesToShedLoad = 60;

@@ -4,23 +4,26 @@ import type { Evidence, Fix, RiskTopic } from "#src/core/results/finding.ts";
 import type { FailureImpact } from "./failure-impact.ts";
 import type { ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
 
-/** Detects one failure mode of a component type in a design. */
-export interface FailureRule<KindSettings> {
+export interface Rule {
   /** The component family and failure mode, such as `cache.down`. Types in the same family share the ID. */
   readonly id: string;
-  /** A generic name for the failure mode: "Cache outage". */
-  readonly title: string;
   /**
-   * True if the risk needs a trigger, such as a slow dependency. False if a metric proves it at the current load (such
-   * as an overload, a missed SLO, or a single point of failure), which ranks it higher within its severity.
+   * By default, a risk needs a trigger, such as a slow dependency. Set false if a metric proves it at the current load
+   * (such as an overload, a missed SLO, or a single point of failure), which ranks it higher within its severity.
    */
-  readonly waitsForReview: boolean;
-  /** One sentence that describes the trigger condition. */
-  readonly firesWhen: string;
+  readonly waitsForReview?: false;
   /** A citation for the failure mode. */
   readonly source: string;
   /** IDs of less specific rules. If this rule fires, their findings for the same node or edge are dropped. */
   readonly supersedes?: readonly string[];
+}
+
+/** Detects one failure mode of a component type in a design. */
+export interface FailureRule<KindSettings> extends Rule {
+  /** A generic name for the failure mode: "Cache outage". */
+  readonly title: string;
+  /** One sentence that describes the trigger condition. */
+  readonly firesWhen: string;
   /**
    * Checks one node that receives traffic. To analyze a modified design, write a generator that calls `yield*
    * solveWhatIf(…)`. That's expensive, so first rule out the risk with a cheap check.
@@ -45,24 +48,29 @@ export interface MissingSettingsResult {
   readonly edge?: string;
 }
 
+/** A node, call, or journey, or its ID. */
+export type Reference = string | { readonly id: string };
+
 export interface Finding {
   /** Names the affected components. Must be unique among this rule's findings. */
   readonly title: string;
-  readonly budgetImpact: FailureImpact;
+  /** Omit it if no request is affected. */
+  readonly budgetImpact?: FailureImpact;
   /** The computed metrics that triggered the rule. */
   readonly evidence: Evidence;
   /** The consequence, with this design's numbers. */
   readonly impact: string;
   /** The metric and threshold to alert on. */
   readonly detection: string;
-  readonly response: string;
+  /** Omit it if no immediate action is needed. */
+  readonly response?: string;
   readonly prevention: string;
   /** Other affected nodes. The checked node is always listed first. */
-  readonly nodes?: readonly string[];
-  readonly edges?: readonly string[];
+  readonly nodes?: readonly Reference[];
+  readonly edges?: readonly Reference[];
   /** Extra IDs, such as a journey ID, that distinguish findings with the same rule, nodes, and edges. */
-  readonly at?: readonly string[];
-  /** Settings whose default values this finding depends on. */
+  readonly at?: readonly Reference[];
+  /** Settings that this finding depends on. The risk lists those that the checked node doesn't set. */
   readonly assumes?: readonly string[];
   /** Marks this finding as needing a trigger, even if metrics prove the rule's other findings. */
   readonly waitsForReview?: true;

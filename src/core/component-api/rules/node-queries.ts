@@ -1,5 +1,7 @@
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import type { CallFacts, ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
+import type { CallFacts, ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "./rule-facts.ts";
+import { numericSetting } from "./rule-helpers.ts";
 
 /** Returns a node and all nodes downstream of it. */
 export function downstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
@@ -24,9 +26,8 @@ export function mayOverload(node: NodeFacts, factor: number): boolean {
       if (scaledUtilization >= 1 || Number.isNaN(scaledUtilization)) return true;
     }
   }
-  for (const { settings, callees } of upstreamNodes(node)) {
-    if (settings["holdsWorkerWhileWaiting"] === true || callees.some(({ connections }) => connections !== null))
-      return true;
+  for (const caller of upstreamNodes(node)) {
+    if (isBlocking(caller) || caller.callees.some(({ connections }) => connections !== null)) return true;
   }
   return false;
 }
@@ -50,8 +51,12 @@ export function affectedJourneys(design: DesignFacts, changed: ChangedDesign): R
 
 /** Returns the journeys that write to a node, with the fraction of their requests that reach it. */
 export function writersOf(node: NodeFacts): ReadonlyMap<string, number> {
-  const writers = node.visits.filter(({ writesPerSecond }) => writesPerSecond > 0);
-  return new Map(writers.map(({ journey, share }) => [journey.id, share]));
+  return requestFractionsOf(node.visits.filter(({ writesPerSecond }) => writesPerSecond > 0));
+}
+
+/** Returns the fraction of each journey's requests that make these visits. */
+export function requestFractionsOf(visits: NodeFacts["visits"]): ReadonlyMap<string, number> {
+  return new Map(visits.map(({ journey, share }) => [journey.id, share]));
 }
 
 /** Whether almost every request or message of the caller makes this call. */
@@ -65,9 +70,8 @@ export function latencySloMsOf({ from, to }: CallFacts): number {
 }
 
 /** Returns a node's total concurrency across all instances. */
-export function totalConcurrencyOf({ metrics, settings }: NodeFacts): number {
-  const concurrency = settings["concurrency"];
-  return (metrics.instances ?? 1) * (typeof concurrency === "number" ? concurrency : 1);
+export function totalConcurrencyOf(node: NodeFacts): number {
+  return instancesOf(node) * (numericSetting(node, "concurrency") ?? 1);
 }
 
 /** Above this utilization, a node has no headroom even if its queue is bounded. */
@@ -93,3 +97,44 @@ export function lookupsOf(cache: NodeFacts): readonly CallFacts[] {
     from.role === "router" ? from.callers.filter(({ cacheId }) => cacheId !== null) : [];
   return [...reachableFrom(cache.callers, before)].filter((call) => before(call).length === 0);
 }
+
+export const instancesOf = ({ metrics }: NodeFacts): number => metrics.instances ?? 1;
+
+/** Whether a provider runs the node, so that its availability is an SLA. */
+export const isManaged = ({ metrics }: NodeFacts): boolean => metrics.availabilityFrom === "service-level";
+
+/** Whether a request occupies a thread while it waits for a call. */
+export const isBlocking = ({ settings }: NodeFacts): boolean => settings["holdsWorkerWhileWaiting"] === true;
+
+export const idleThreadsOf = (node: NodeFacts): number => totalConcurrencyOf(node) * (1 - node.metrics.utilization);
+
+export const isActiveSyncCall = ({ mode, callsPerSecond }: CallFacts): boolean =>
+  mode === "synchronous" && callsPerSecond > 0;
+
+export const callRateOf = (calls: readonly CallFacts[]): number => sumBy(calls, ({ callsPerSecond }) => callsPerSecond);
+
+/** Returns the innermost group of this type that contains the node. */
+export function groupOf({ groups }: NodeFacts, type: string): NodeFacts["groups"][number] | undefined {
+  return groups.find(({ kind }) => kind === type);
+}
+
+type LatencySlo = JourneyFacts["targets"][number] & { readonly journey: JourneyFacts };
+
+export function latencySlosOf(visits: NodeFacts["visits"]): readonly LatencySlo[] {
+  return visits.flatMap(({ journey }) => journey.targets.map((target) => ({ ...target, journey })));
+}
+
+export const isMet = ({ actualMs, ms }: JourneyFacts["targets"][number]): boolean =>
+  actualMs !== null && actualMs <= ms;
+
+/** Returns the SLO with the least margin after a change. A latency of null is unbounded. */
+export function findTightestSlo(slos: readonly LatencySlo[], latencyAfter: (slo: LatencySlo) => number | null) {
+  const changed = slos.map((slo) => {
+    const afterMs = latencyAfter(slo);
+    return { ...slo, afterMs, isMissed: afterMs === null || afterMs > slo.ms };
+  });
+  return maxBy(changed, ({ afterMs, ms }) => (afterMs ?? Number.POSITIVE_INFINITY) / ms);
+}
+
+/** Whether the user runs the node, so that its availability comes from failures and repairs. */
+export const isSelfHosted = ({ metrics }: NodeFacts): boolean => metrics.availabilityFrom === "failures-and-repairs";

@@ -1,4 +1,8 @@
+import type { Settings } from "#src/core/design/document.ts";
+import type { Fix } from "#src/core/results/finding.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import type { Reference } from "./failure-rule.ts";
 import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
 
 /** A placeholder for designs that set no record size. A finding that uses it says so. */
@@ -20,4 +24,24 @@ export function formatNameList(names: readonly string[], shown = 3): string {
   const rest = names.length - shown;
   if (rest > 1) return `${names.slice(0, shown).join(", ")}, and ${rest} others`;
   return joinWithAnd(names);
+}
+
+export const listNames = (items: readonly { readonly name: string }[]): string =>
+  formatNameList(items.map(({ name }) => name));
+
+export const formatDowntime = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
+
+export const idOf = (reference: Reference): string => (typeof reference === "string" ? reference : reference.id);
+
+/** Marks every request of these journeys as affected. */
+export function allRequestsOf(journeys: readonly Reference[]): ReadonlyMap<string, number> {
+  return new Map(journeys.map((journey) => [idOf(journey), 1]));
+}
+
+export function nodeFix(title: string, node: Reference, settings: Settings): Fix {
+  return { title, edit: { nodeSettings: { [idOf(node)]: settings } } };
+}
+
+export function edgeFix(title: string, edges: readonly Reference[], settings: Settings): Fix {
+  return { title, edit: { edgeSettings: Object.fromEntries(edges.map((edge) => [idOf(edge), settings])) } };
 }

@@ -34,23 +34,14 @@ export function findStaleReads(
     const fraction = (source.staleReadsPerSecond ?? 0) / journey.offeredPerSecond;
     journeys.set(journey.id, Math.min(1, (journeys.get(journey.id) ?? 0) + fraction));
   }
-  const sources = found.map(({ source }) => source);
-  const oldest = sources.map(({ oldestMs }) => oldestMs);
+  const known = (key: "staleReadsPerSecond" | "staleAfterTenMs" | "oldestMs") =>
+    found.flatMap(({ source }) => source[key] ?? []);
+  const [rates, probabilities, ages] = [known("staleReadsPerSecond"), known("staleAfterTenMs"), known("oldestMs")];
   return {
     names: unique(found.map(({ journey }) => journey.name)),
     journeys,
-    staleReadsPerSecond: sumOf(sources.map(({ staleReadsPerSecond }) => staleReadsPerSecond)),
-    staleAfterTenMs: maxOf(sources.map(({ staleAfterTenMs }) => staleAfterTenMs)),
-    oldestMs: oldest.includes(null) ? null : maxOf(oldest),
+    staleReadsPerSecond: rates.length === 0 ? null : sum(rates),
+    staleAfterTenMs: probabilities.length === 0 ? null : Math.max(...probabilities),
+    oldestMs: ages.length < found.length ? null : Math.max(...ages),
   };
-}
-
-function sumOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return known.length === 0 ? null : sum(known);
-}
-
-function maxOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return known.length === 0 ? null : Math.max(...known);
 }

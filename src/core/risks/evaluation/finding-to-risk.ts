@@ -1,4 +1,4 @@
-import type { Finding, KindRule } from "#src/core/component-api/rules/failure-rule.ts";
+import type { Rule } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
@@ -6,7 +6,9 @@ import type { Fix } from "#src/core/results/finding.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeAssumedOverload } from "./assumed-overload.ts";
+import { completeFinding } from "./complete-finding.ts";
 import { type Assumption, overloadRules, rateFinding } from "./severity.ts";
+import type { StructuralFinding } from "./structural-rule.ts";
 import { computeUserImpact } from "./user-impact.ts";
 
 /** Hangs and maintenance also stop a single instance, so it ranks as if down this long per year (an estimate). */
@@ -20,13 +22,14 @@ const configuredMinutes = 20;
  * the risk at any load.
  */
 export function findingToRisk(
-  rule: Pick<KindRule, "id" | "source" | "waitsForReview">,
-  finding: Finding & Pick<Risk, "singlePointOfFailure" | "outageUnderLoad">,
+  rule: Rule,
+  found: StructuralFinding,
   design: DesignFacts,
   subject: NodeFacts | null,
   isSingleFinding = false,
 ): Risk | null {
-  const nodes = unique([...(subject === null ? [] : [subject.id]), ...(finding.nodes ?? [])]);
+  const finding = completeFinding(found, subject);
+  const nodes = unique([...(subject === null ? [] : [subject.id]), ...finding.nodes]);
   const affected = subject ?? itemById(design.nodes, nodes[0] ?? "") ?? null;
   const use = computeUserImpact(finding.budgetImpact, design, affected);
   const rating = rateFinding(rule.id, finding, nodes, design, use);
@@ -44,15 +47,15 @@ export function findingToRisk(
   const rankedMinutes = Math.max(minutes, isOwnSinglePoint ? singlePointMinutes : 0);
   return {
     rule: rule.id,
-    at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...(finding.edges ?? [])]),
+    at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...finding.edges]),
     severity,
-    waitsForReview: finding.waitsForReview ?? rule.waitsForReview,
+    waitsForReview: finding.waitsForReview ?? rule.waitsForReview ?? true,
     budgetShare: use.overall,
     priority: use.priority * (rankedMinutes / minutes) + (isConfigured ? configuredMinutes : 0),
     budget: finding.budgetImpact.overspent === undefined ? "errors" : "money",
     // Report a replica set under its database, because the canvas shows them as one node.
     nodes: unique(nodes.map(ownerId)),
-    edges: (finding.edges ?? []).filter((id) => !isDerivedId(id)),
+    edges: finding.edges.filter((id) => !isDerivedId(id)),
     title: isDerivedId(nodes[0] ?? "")
       ? title.replace(" replicas is ", " replicas are ").replace(" replicas gets ", " replicas get ")
       : title,
@@ -63,7 +66,7 @@ export function findingToRisk(
     prevention,
     source: rule.source,
     missing: [
-      ...(subject === null ? [] : (finding.assumes ?? []).map((setting) => ({ of: subject.id, setting }))),
+      ...(subject === null ? [] : finding.assumes.map((setting) => ({ of: subject.id, setting }))),
       ...(isOverload ? settingsToConfirm(assumption) : []),
     ],
     fix: finding.fix === undefined || editsReplicaSet(finding.fix) ? null : finding.fix,

@@ -1,5 +1,4 @@
 import { minutesPerAverageYear, severityLimits, severityOf } from "#src/core/component-api/rules/failure-impact.ts";
-import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
@@ -10,6 +9,7 @@ import { type RiskTopic, type Severity, severities } from "#src/core/results/fin
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { insufficientRedundancyRuleId, lastingHarmRules, outageRules } from "../classify-risk.ts";
+import type { CompleteFinding } from "./complete-finding.ts";
 import type { UserImpact } from "./user-impact.ts";
 
 /** These rules report a component whose load exceeds its capacity or limit. */
@@ -113,7 +113,7 @@ const higher = (a: Severity, b: Severity): Severity => (lower(a, b) === a ? b : 
  */
 export function rateFinding(
   rule: string,
-  finding: Finding,
+  finding: CompleteFinding,
   nodes: readonly string[],
   design: DesignFacts,
   use: UserImpact,
@@ -151,7 +151,12 @@ export function rateFinding(
   return { severity: assumption === null ? byImpact : lower(byImpact, ceiling), assumption, condition };
 }
 
-function configuredFloor(rule: string, finding: Finding, use: UserImpact, node?: NodeFacts): Severity | undefined {
+function configuredFloor(
+  rule: string,
+  finding: CompleteFinding,
+  use: UserImpact,
+  node?: NodeFacts,
+): Severity | undefined {
   if (!node || !(rule === "structure.single-point-of-failure" || outageRules.has(rule))) return finding.minSeverity;
   const hasNoSpare = node.metrics.units === 1 && node.metrics.availabilityFrom === "failures-and-repairs";
   const isChosen = isSetToOne(node) || userSettings(node.definition)["standbys"] === 0;
@@ -207,9 +212,14 @@ const majorFraction = 0.5;
 const thirdPartyErrorRate = 0.1;
 
 /** Whether the finding says only that a managed service can be down for as long as its SLA allows. */
-function isVendorOutage(rule: string, finding: Finding, component: NodeFacts | undefined, use: UserImpact): boolean {
+function isVendorOutage(
+  rule: string,
+  finding: CompleteFinding,
+  component: NodeFacts | undefined,
+  use: UserImpact,
+): boolean {
   if (!downtimeRules.has(rule) || component?.metrics.availabilityFrom !== "service-level") return false;
-  const involvesOthers = rule !== "external.down" && finding.nodes?.some((id) => id !== component.id) === true;
+  const involvesOthers = rule !== "external.down" && finding.nodes.some((id) => id !== component.id);
   if (involvesOthers || use.userSet >= severityLimits.high) return false;
   // Unlike its cloud platform, a third party is a dependency that a journey can be designed to survive.
   const hurtsJourney =
@@ -217,12 +227,12 @@ function isVendorOutage(rule: string, finding: Finding, component: NodeFacts | u
   return !(component.role === "external" && hurtsJourney && !use.isMarginal);
 }
 
-function genericCeiling(topic: RiskTopic, { budgetImpact }: Finding, use: UserImpact): Severity {
+function genericCeiling(topic: RiskTopic, { budgetImpact }: CompleteFinding, use: UserImpact): Severity {
   if (topic === "poison-messages") return (budgetImpact.degraded ?? 0) >= majorFraction ? "medium" : "low";
   return topic === "timeouts" && use.userSet >= severityLimits.high && !use.isBackground ? "medium" : "low";
 }
 
-function specificCeiling(rule: string, { budgetImpact }: Finding, use: UserImpact): Severity {
+function specificCeiling(rule: string, { budgetImpact }: CompleteFinding, use: UserImpact): Severity {
   const isDowntime = downtimeRules.has(rule) || rule === "gateway.cascade" || rule === "external.slow";
   if (isDowntime && use.userSet === 0 && use.isMarginal) return "low";
   // Delayed work doesn't count against an availability SLO.
@@ -236,7 +246,7 @@ const noticeableErrorRate = 0.02;
 /** Some risks matter even if they use little error budget, which depends on estimated failure rates. */
 function minSeverityOf(
   rule: string,
-  { budgetImpact, assumes = [] }: Finding,
+  { budgetImpact, assumes }: CompleteFinding,
   component: NodeFacts | undefined,
 ): Severity {
   if (rule === "structure.no-consumer" || rule === "structure.duplicate-charge") return "high";
@@ -253,7 +263,7 @@ function isRedundant(rule: string, { metrics, saturationLoad }: NodeFacts, load:
   return saturationLoad <= load || (metrics.autoSized === true && metrics.offeredUtilization <= utilizationTarget);
 }
 
-function ceilingWithoutSlo(rule: string, finding: Finding, design: DesignFacts, isSketch: boolean): Severity {
+function ceilingWithoutSlo(rule: string, finding: CompleteFinding, design: DesignFacts, isSketch: boolean): Severity {
   if (objectiveRules.has(rule)) return "critical";
   const { recoveryTimeObjectiveMs, recoveryPointObjectiveMs } = design.requirements;
   if (rule === "database.primary-down" && (recoveryTimeObjectiveMs ?? recoveryPointObjectiveMs) !== undefined)
@@ -262,7 +272,7 @@ function ceilingWithoutSlo(rule: string, finding: Finding, design: DesignFacts, 
   if (rule === "structure.retry-storm" && finding.budgetImpact.minutesPerYear >= minutesPerAverageYear)
     return "critical";
   // A cache outage that overloads other components is a cascading failure, and can outlast the downtime.
-  const isCascade = rule === "cache.down" && (finding.nodes ?? []).length > 0;
+  const isCascade = rule === "cache.down" && finding.nodes.length > 0;
   if (downtimeRules.has(rule) && !isCascade) return "medium";
   if (!isSketch) return "critical";
   return dataRules.has(rule) || isCascade || finding.budgetImpact.minutesPerYear >= minutesPerAverageYear

@@ -1,7 +1,10 @@
+import type { FailureImpact } from "#src/core/component-api/rules/failure-impact.ts";
+import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
+import { failsRequests } from "#src/core/what-if/format-what-if.ts";
 import { journeysDownAtBaseline } from "#src/core/what-if/journey-impact.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { OutageCache } from "#src/core/what-if/outage-cache.ts";
@@ -31,5 +34,18 @@ export function solveOutages(
       const consequence = outageCache().recall(outage, () => assessOutage(baseline(), outage));
       return consequence && describe(consequence);
     }),
+  );
+}
+
+export function hasErrors(consequence: Consequence): boolean {
+  return consequence.journeys.length > 0 && failsRequests(consequence);
+}
+
+/** An outage that fails no journey's requests only delays work. */
+export function outageImpact(journeys: Consequence["journeys"], minutesPerYear: number): FailureImpact {
+  if (journeys.length === 0) return degrades(minutesPerYear);
+  return fails(
+    minutesPerYear,
+    new Map(journeys.map((each) => [each.id, each.failedPerSecond / each.offeredPerSecond])),
   );
 }

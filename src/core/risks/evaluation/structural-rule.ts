@@ -1,12 +1,12 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
-import type { FailureRule, Finding, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
+import type { Catalog, ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
+import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding, Rule, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { ChangedDesign, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 
 /** A rule that isn't tied to a component type. It checks load, SLOs, or topology. */
-export interface StructuralRule extends Omit<FailureRule<never>, "check"> {
+export interface StructuralRule extends Rule {
   readonly check: (context: StructureContext) => readonly StructuralFinding[] | StructuralSearch;
 }
 
@@ -16,6 +16,7 @@ export type StructuralSearch = Generator<undefined, readonly StructuralFinding[]
 export interface StructureContext {
   readonly design: DesignFacts;
   readonly analysis: PreparedAnalysis;
+  readonly resolved: ResolvedDesign;
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
   nameOf(id: string): string;
@@ -23,31 +24,48 @@ export interface StructureContext {
   solve(change: WhatIfQuery): ChangedDesign | null;
 }
 
-type Hazard = Omit<StructuralFinding, "budgetImpact" | "nodes"> & Partial<Pick<Finding, "budgetImpact" | "nodes">>;
+interface NodeRule<Result> extends Rule {
+  readonly appliesTo?: (node: NodeFacts) => boolean;
+  readonly check: (node: NodeFacts, context: StructureContext) => Result | null;
+}
+
+const about = (node: NodeFacts, finding: Finding): StructuralFinding => ({
+  ...finding,
+  nodes: [node, ...(finding.nodes ?? [])],
+});
+
+/** Builds a rule that checks each component by itself, whatever its type. */
+export function nodeRule({
+  appliesTo = () => true,
+  check,
+  ...rule
+}: NodeRule<Finding | readonly Finding[]>): StructuralRule {
+  return {
+    ...rule,
+    check: (context) =>
+      context.design.nodes
+        .filter(appliesTo)
+        .flatMap((node) => [check(node, context) ?? []].flat().map((finding) => about(node, finding))),
+  };
+}
 
 /**
  * Builds a rule for a hazard that a component's connections imply, but that code outside the diagram may already handle.
- * It's at most medium. By default, it degrades the component's requests for as long as hangs do.
- * @param find To solve a variant, return a function, which runs later.
+ * It's at most medium. By default, it degrades the component's requests for as long as hangs do. To solve a variant,
+ * `check` returns a function, which runs later.
  */
-export function hazardRule(
-  rule: Pick<StructuralRule, "id" | "title" | "firesWhen" | "source" | "supersedes">,
-  find: (node: NodeFacts, context: StructureContext) => Hazard | (() => Hazard | null) | null,
-): StructuralRule {
-  const defaults = {
-    budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
-    maxSeverity: "medium",
-  } as const;
-  const check: StructuralRule["check"] = (context) => {
-    const found = context.design.nodes.flatMap((node) => {
-      const hazard = node.metrics.demandPerSecond > 0 ? find(node, context) : null;
-      const complete = (each: Hazard | null): StructuralFinding | null =>
-        each && { ...defaults, ...each, at: [node.id], nodes: [node.id, ...(each.nodes ?? [])] };
-      return typeof hazard === "function" ? () => complete(hazard()) : (complete(hazard) ?? []);
-    });
-    return searchIfNeeded(found);
+export function hazardRule({
+  check,
+  ...rule
+}: Omit<NodeRule<Finding | (() => Finding | null)>, "appliesTo">): StructuralRule {
+  const find = (node: NodeFacts, context: StructureContext): Candidate | [] => {
+    const hazard = node.metrics.demandPerSecond > 0 ? check(node, context) : null;
+    const complete = (finding: Finding | null) =>
+      finding &&
+      about(node, { budgetImpact: degrades(hangMinutesPerYear), maxSeverity: "medium", ...finding, at: [node] });
+    return typeof hazard === "function" ? () => complete(hazard()) : (complete(hazard) ?? []);
   };
-  return { ...rule, waitsForReview: true, check };
+  return { ...rule, check: (context) => searchIfNeeded(context.design.nodes.flatMap((node) => find(node, context))) };
 }
 
 /** A finding, or a function that solves a variant of the design to decide on one. */
@@ -85,4 +103,4 @@ export function safeReductions(find: (context: StructureContext) => readonly Red
 }
 
 /** The affected journeys default to those of the first node, unless `budgetImpact` lists them. */
-export type StructuralFinding = Finding & Pick<Risk, "nodes" | "singlePointOfFailure" | "outageUnderLoad">;
+export type StructuralFinding = Finding & Pick<Risk, "singlePointOfFailure" | "outageUnderLoad">;

@@ -11,7 +11,9 @@ const rules = new Map(
 );
 
 test("the canvas marks only risks that a metric confirms at the current load", () => {
-  const markedRuleIds = [...rules.values()].filter(({ waitsForReview }) => !waitsForReview).map(({ id }) => id);
+  const markedRuleIds = [...rules.values()]
+    .filter(({ waitsForReview }) => waitsForReview === false)
+    .map(({ id }) => id);
   expect(markedRuleIds.sort()).toEqual(
     [
       // Load exceeds a capacity or limit.
@@ -59,7 +61,7 @@ test("the canvas marks only risks that a metric confirms at the current load", (
 });
 
 test("a rule that supersedes a marked risk is also marked", () => {
-  const hidden = [...rules.values()].flatMap(({ id, waitsForReview, supersedes = [] }) =>
+  const hidden = [...rules.values()].flatMap(({ id, waitsForReview = true, supersedes = [] }) =>
     waitsForReview
       ? supersedes.filter((other) => rules.get(other)?.waitsForReview === false).map((it) => [id, it])
       : [],

@@ -3,14 +3,13 @@ import { formatMoney } from "#src/core/util/format.ts";
 import { roundedExcess } from "#src/core/util/precision.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
+/** The monthly cost at this load exceeds the budget in the requirements. */
 export const budgetRule: StructuralRule = {
   id: "target.budget-missed",
-  title: "Cost exceeds the budget",
   waitsForReview: false,
-  firesWhen: "The monthly cost at this load exceeds the budget in the requirements.",
   source: "This design's price list and budget.",
-  check: ({ analysis, report }) => {
-    const { design } = analysis.compiled.resolved;
+  check: ({ resolved, report }) => {
+    const { design } = resolved;
     const { monthlyByUse } = report.cost;
     const slo = report.verdict.slos.find((result) => result.type === "budget");
     if (slo === undefined || slo.met) return [];
@@ -19,10 +18,7 @@ export const budgetRule: StructuralRule = {
     const [mostExpensive] = costs;
     return [
       {
-        nodes: costs
-          .filter(({ of }) => of === "node")
-          .slice(0, 1)
-          .map(({ id }) => id),
+        nodes: costs.filter(({ of }) => of === "node").slice(0, 1),
         at: [],
         budgetImpact: { journeys: new Map(), minutesPerYear: 0, overspent: (monthlyTotal - budget) / budget },
         title: `Monthly cost is ${formatMoney(roundedExcess(monthlyTotal, budget, slo.digits))} over budget`,

@@ -1,14 +1,17 @@
 import {
   actualDowntimeFactor,
   defaultAvailabilityTarget,
+  degrades,
+  downtimeMinutes,
+  fails,
   hangMinutesPerYear,
   minutesPerAverageYear,
   severityLimits,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { timeoutFix } from "#src/core/component-api/rules/fixes.ts";
-import { latencySloMsOf } from "#src/core/component-api/rules/node-queries.ts";
+import { callRateOf, latencySloMsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
@@ -24,12 +27,12 @@ const minChainLength = 5;
 
 const isBlockingCall = ({ mode, condition }: CallFacts): boolean => mode === "synchronous" && condition !== "fallback";
 
-const synchronousChain: StructuralRule = {
+/**
+ * A journey requires at least five components that together have twice the downtime of the weakest one and use 20% of
+ * the error budget.
+ */
+export const synchronousChain: StructuralRule = {
   id: "structure.synchronous-chain",
-  title: "Long synchronous call chain",
-  waitsForReview: true,
-  firesWhen:
-    "A journey requires at least five components that together have twice the downtime of the weakest one and use 20% of the error budget.",
   source:
     "Beyer et al. 2016, Site Reliability Engineering, ch. 3; Treynor et al. 2017, The Calculus of Service Availability (ACM Queue).",
   check: ({ design }) =>
@@ -46,18 +49,18 @@ const synchronousChain: StructuralRule = {
       const minutesPerYear = unavailability * minutesPerAverageYear;
       return [
         {
-          nodes: nodes.map(({ id }) => id),
-          at: [journey.id],
+          nodes: nodes,
+          at: [journey],
           // A missed SLO has its own risk, and a sketch's failure rates are defaults.
           ...(weakest.definition.guessed && { maxSeverity: "low" as const }),
-          budgetImpact: { journeys: new Map([[journey.id, 1]]), lost: 1, minutesPerYear },
+          budgetImpact: fails(minutesPerYear, allRequestsOf([journey])),
           title: `${journey.name} fails if any of ${formatQuantity(nodes.length, "component")} fails`,
           evidence: {
             partsWaitedFor: nodes.length,
             availabilityTogether: combinedAvailability,
             availabilityOfWeakest: weakest.metrics.availability,
           },
-          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. They alone cause ${formatDowntimeAgainst(minutesPerYear, (1 - target) * minutesPerAverageYear)}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs((1 - target) * minutesPerAverageYear * 60_000)}.`,
+          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. They alone cause ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}.`,
           detection: `The ${journey.name} error rate exceeds that of any single component.`,
           response: "Skip nonessential calls and return a partial response.",
           prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",
@@ -88,11 +91,9 @@ function isAlwaysVisited({ visits }: NodeFacts, journey: string): boolean {
 /** Estimated downtime: one deadlock per year, resolved manually. */
 const deadlockMinutesPerYear = 60;
 
-const dependencyCycle: StructuralRule = {
+/** Synchronous calls form a cycle. */
+export const dependencyCycle: StructuralRule = {
   id: "structure.dependency-cycle",
-  title: "Circular dependency",
-  waitsForReview: true,
-  firesWhen: "Synchronous calls form a cycle.",
   source: "Newman 2021, Building Microservices, ch. 2: cyclic dependencies.",
   check: ({ design: { nodes } }) => {
     const indexByNode = new Map(nodes.map((node, index) => [node, index]));
@@ -106,12 +107,12 @@ const dependencyCycle: StructuralRule = {
         const calls = members.flatMap(({ callees }) =>
           callees.filter((call) => isBlockingCall(call) && members.includes(call.to)),
         );
-        const perSecond = sumBy(calls, ({ callsPerSecond }) => callsPerSecond);
-        const names = formatNameList(members.map(({ name }) => name));
+        const perSecond = callRateOf(calls);
+        const names = listNames(members);
         return {
-          nodes: members.map(({ id }) => id),
-          edges: calls.map(({ id }) => id),
-          budgetImpact: { lost: 1, minutesPerYear: deadlockMinutesPerYear },
+          nodes: members,
+          edges: calls,
+          budgetImpact: fails(deadlockMinutesPerYear),
           title: members.length === 1 ? `${names} calls itself` : `${names} have a circular dependency`,
           evidence: { partsInCircle: members.length, callsInCirclePerSecond: perSecond },
           impact: `The cycle handles ${formatRateOf(perSecond, "calls")}. If one component slows down, they all do, and none can be started or changed independently.`,
@@ -123,11 +124,9 @@ const dependencyCycle: StructuralRule = {
   },
 };
 
-const noCircuitBreaker: StructuralRule = {
+/** A synchronous call to a component that can fail has no timeout, circuit breaker, or fallback. */
+export const noCircuitBreaker: StructuralRule = {
   id: "structure.no-circuit-breaker",
-  title: "Calls without a timeout",
-  waitsForReview: true,
-  firesWhen: "A synchronous call to a component that can fail has no timeout, circuit breaker, or fallback.",
   source: "Nygard 2018, Release It!, ch. 5: timeouts, circuit breaker.",
   check: ({ design }) => {
     const unprotected = design.nodes
@@ -141,16 +140,16 @@ const noCircuitBreaker: StructuralRule = {
       ({ to, callsPerSecond }) => callsPerSecond * actualDowntimeFactor(to.metrics),
     );
     if (worst === undefined) return [];
-    const minutesPerYear = (1 - worst.to.metrics.availability) * minutesPerAverageYear;
+    const minutesPerYear = downtimeMinutes(worst.to.metrics.availability);
     const sloMs = waitedFor.length > 0 ? latencySloMsOf(worst) : 0;
     const callers = new Set(unprotected.map(({ from }) => from.name));
     return [
       {
-        nodes: [worst.from.id, worst.to.id],
-        edges: unprotected.map(({ id }) => id),
+        nodes: [worst.from, worst.to],
+        edges: unprotected,
         topic: "timeouts",
-        at: unprotected.map(({ id }) => id),
-        budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
+        at: unprotected,
+        budgetImpact: degrades(hangMinutesPerYear),
         title: `${worst.from.name} has no timeout for ${worst.to.name}`,
         evidence: {
           callsWithoutLimit: unprotected.length,
@@ -207,11 +206,9 @@ function backsAnotherCall({ order, from }: CallFacts, call: CallFacts): boolean 
 /** Estimated downtime: one request flood every six years, stopped manually within an hour. */
 const floodMinutesPerYear = 10;
 
-const noRateLimit: StructuralRule = {
+/** Client requests reach a service without passing through a rate limit. */
+export const noRateLimit: StructuralRule = {
   id: "structure.no-rate-limit",
-  title: "No rate limit on clients",
-  waitsForReview: true,
-  firesWhen: "Client requests reach a service without passing through a rate limit.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21: handling overload.",
   check: ({ design, report }) => {
     const entries = design.nodes.filter(({ role }) => role === "source").flatMap(unlimitedEntries);
@@ -221,7 +218,7 @@ const noRateLimit: StructuralRule = {
     return [
       {
         nodes: unique(entries.map(({ id }) => id)),
-        budgetImpact: { lost: 1, minutesPerYear: floodMinutesPerYear },
+        budgetImpact: fails(floodMinutesPerYear),
         topic: "rate-limits",
         title: "Clients have no rate limit",
         evidence: { unlimitedEntries: new Set(entries).size, sparePerSecond: spare },
@@ -247,5 +244,3 @@ function unlimitedEntries(client: NodeFacts): readonly NodeFacts[] {
   }
   return entries;
 }
-
-export const callRules: readonly StructuralRule[] = [synchronousChain, dependencyCycle, noCircuitBreaker, noRateLimit];

@@ -1,13 +1,18 @@
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { maxCallDurationMs, suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
-import { isAlwaysCalled, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
-import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import {
+  idleThreadsOf,
+  isAlwaysCalled,
+  isBlocking,
+  totalConcurrencyOf,
+} from "#src/core/component-api/rules/node-queries.ts";
+import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /**
  * A callee can stay this many times slower for days. A hang only delays async work, so async callers are reported only
@@ -18,67 +23,56 @@ const maxSustainedSlowdown = 10;
 /** If the threads last longer than this, an alert fires before they run out (an estimate). */
 const reactionMs = 120_000;
 
-export const cascadeRule: StructuralRule = {
+/** Blocking calls have no circuit breaker, and they exhaust the thread pool before the first hung call times out. */
+export const cascadeRule = nodeRule({
   id: "gateway.cascade",
-  title: "Cascading failure from a slow dependency",
-  waitsForReview: true,
-  firesWhen:
-    "Blocking calls have no circuit breaker, and they exhaust the thread pool before the first hung call times out.",
   source: "Nygard 2018, Release It!, ch. 4: cascading failures, blocked threads; Little 1961.",
-  check: ({ design }) =>
-    design.nodes
-      .filter(({ settings, metrics }) => settings["holdsWorkerWhileWaiting"] === true && !metrics.saturated)
-      .flatMap((node): readonly StructuralFinding[] => {
-        const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
-        const calls = node.callees
-          .filter(
-            (call) => canExhaustThreads(call) && (hasSyncCallers || slowdownToExhaustion(call) < maxSustainedSlowdown),
-          )
-          .sort(ascending(slowdownToExhaustion));
-        const [call, ...others] = calls;
-        if (call === undefined) return [];
-        const { to, timeoutMs } = call;
-        const [workers, slowdown, afterMs] = [
-          totalConcurrencyOf(node),
-          smallestSlowdown(call),
-          // A request blocks on its first call, however many it would make.
-          timeToExhaustionMs(call) * Math.max(1, call.callsPerSecond / node.metrics.arrivalsPerSecond),
-        ];
-        const isFunction = node.kind === "serverless-function";
-        const units = isFunction ? "concurrent executions" : "threads";
-        // The hang ends first, or a function's own timeout does (assumed to be 30 s).
-        if (afterMs > (isFunction ? 30_000 : hangMinutesPerYear * 60_000)) return [];
-        // A timeout saves no requests if they all need the data store.
-        const isInevitable = !!node.definition.guessed && to.role === "store" && isAlwaysCalled(call);
-        const isUrgent = hasSyncCallers && !isInevitable && afterMs <= reactionMs;
-        const timeoutNote =
-          timeoutMs === null ? "" : ` The ${formatDurationMs(timeoutMs)} timeout is too long to prevent this.`;
-        return [
-          {
-            nodes: [node.id, to.id],
-            edges: [call.id],
-            budgetImpact: { [hasSyncCallers ? "lost" : "degraded"]: 1, minutesPerYear: hangMinutesPerYear },
-            ...(!isUrgent && timeoutMs === null && { topic: "timeouts" }),
-            title: `A slowdown in ${to.name} ${hasSyncCallers ? "takes down" : "stalls"} ${node.name}`,
-            evidence: {
-              smallestSlowdown: slowdown,
-              workers,
-              busyWorkers: workers - idleThreadsOf(node),
-              fullAfterMs: afterMs,
-            },
-            impact: `If ${to.name} hangs, all ${formatCount(workers)} ${units} of ${node.name} block within ${formatDurationMs(afterMs)}, and it stops serving requests.${slowdown < maxSustainedSlowdown ? ` A ${formatMultiple(slowdown)} slowdown is enough.` : ""}${timeoutNote}${others.length === 0 ? "" : ` ${formatNameList(others.map((other) => other.to.name))} can cause the same failure.`}`,
-            detection: `More than 80% of the ${units} in ${node.name} are busy while its CPU is idle.`,
-            response: `Stop calling ${to.name} until it recovers.`,
-            prevention: "Set a timeout just above the slowest normal response, and add a circuit breaker.",
-            ...timeoutAndBreakerFix(calls),
-          },
-        ];
-      }),
-};
-
-function idleThreadsOf(node: NodeFacts): number {
-  return totalConcurrencyOf(node) * (1 - node.metrics.utilization);
-}
+  appliesTo: (node) => isBlocking(node) && !node.metrics.saturated,
+  check(node) {
+    const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
+    const calls = node.callees
+      .filter(
+        (call) => canExhaustThreads(call) && (hasSyncCallers || slowdownToExhaustion(call) < maxSustainedSlowdown),
+      )
+      .sort(ascending(slowdownToExhaustion));
+    const [call, ...others] = calls;
+    if (call === undefined) return null;
+    const { to, timeoutMs } = call;
+    const [workers, slowdown, afterMs] = [
+      totalConcurrencyOf(node),
+      smallestSlowdown(call),
+      // A request blocks on its first call, however many it would make.
+      timeToExhaustionMs(call) * Math.max(1, call.callsPerSecond / node.metrics.arrivalsPerSecond),
+    ];
+    const isFunction = node.kind === "serverless-function";
+    const units = isFunction ? "concurrent executions" : "threads";
+    // The hang ends first, or a function's own timeout does (assumed to be 30 s).
+    if (afterMs > (isFunction ? 30_000 : hangMinutesPerYear * 60_000)) return null;
+    // A timeout saves no requests if they all need the data store.
+    const isInevitable = !!node.definition.guessed && to.role === "store" && isAlwaysCalled(call);
+    const isUrgent = hasSyncCallers && !isInevitable && afterMs <= reactionMs;
+    const timeoutNote =
+      timeoutMs === null ? "" : ` The ${formatDurationMs(timeoutMs)} timeout is too long to prevent this.`;
+    return {
+      nodes: [to],
+      edges: [call],
+      budgetImpact: { [hasSyncCallers ? "lost" : "degraded"]: 1, minutesPerYear: hangMinutesPerYear },
+      ...(!isUrgent && timeoutMs === null && { topic: "timeouts" }),
+      title: `A slowdown in ${to.name} ${hasSyncCallers ? "takes down" : "stalls"} ${node.name}`,
+      evidence: {
+        smallestSlowdown: slowdown,
+        workers,
+        busyWorkers: workers - idleThreadsOf(node),
+        fullAfterMs: afterMs,
+      },
+      impact: `If ${to.name} hangs, all ${formatCount(workers)} ${units} of ${node.name} block within ${formatDurationMs(afterMs)}, and it stops serving requests.${slowdown < maxSustainedSlowdown ? ` A ${formatMultiple(slowdown)} slowdown is enough.` : ""}${timeoutNote}${others.length === 0 ? "" : ` ${formatNameList(others.map((other) => other.to.name))} can cause the same failure.`}`,
+      detection: `More than 80% of the ${units} in ${node.name} are busy while its CPU is idle.`,
+      response: `Stop calling ${to.name} until it recovers.`,
+      prevention: "Set a timeout just above the slowest normal response, and add a circuit breaker.",
+      ...timeoutAndBreakerFix(calls),
+    };
+  },
+});
 
 /** Returns the time until all threads are blocked, assuming that no call returns. */
 function timeToExhaustionMs({ from, callsPerSecond }: CallFacts): number {

@@ -1,7 +1,7 @@
 import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
-import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import { instancesOf, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { assumedRecordBytes, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { assumedRecordBytes, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { TraitId } from "#src/core/design/traits.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
@@ -15,20 +15,18 @@ const assumedFreeBytes = 100e9;
 /** Estimate: someone notices a stalled stream within a month. */
 const maxStallDays = 30;
 
+/** A relational database retains its log for a change stream, and no limit keeps that log within the disk. */
 export const changeStreamRule: StructuralRule = {
   id: "structure.stalled-change-stream",
-  title: "A stalled change stream fills the disk",
-  waitsForReview: true,
-  firesWhen: "A relational database retains its log for a change stream, and no limit keeps that log within the disk.",
   source: "Google Cloud, Datastream documentation: work with PostgreSQL database WAL log files.",
   check({ design }) {
     const reported = new Set<string>();
     return design.nodes.flatMap((node): readonly StructuralFinding[] => {
-      const { id, name, kind, growth, metrics } = node;
+      const { id, name, kind, growth } = node;
       if (kind !== "relational-database" || reported.has(ownerId(id))) return [];
       const reader = changeReaderOf(node);
       if (reader === undefined || node.writesPerSecond === 0) return [];
-      const instances = metrics.instances ?? 1;
+      const instances = instancesOf(node);
       const diskBytes = numericSetting(node, "diskBytes");
       const freeBytes = diskBytes === null ? assumedFreeBytes : diskBytes - (growth?.storedBytes ?? 0) / instances;
       const limitBytes = numericSetting(node, "maxRetainedLogBytes");
@@ -45,7 +43,7 @@ export const changeStreamRule: StructuralRule = {
       const maxRetainedLogBytes = Math.ceil(roundToDigits(freeBytes / 2, 1));
       return [
         {
-          nodes: [id, reader.id],
+          nodes: [id, reader],
           at: [id],
           budgetImpact: {
             journeys: writersOf(node),
@@ -60,10 +58,7 @@ export const changeStreamRule: StructuralRule = {
           response: `Restart ${reader.name}. If the disk is nearly full, drop the slot and take a new snapshot later.`,
           prevention:
             "Limit the retained log (max_slot_wal_keep_size in PostgreSQL), and alert on slot lag. A stream that exceeds the limit needs a new snapshot.",
-          fix: {
-            title: `Limit the retained log to ${formatBytes(maxRetainedLogBytes)}`,
-            edit: { nodeSettings: { [id]: { maxRetainedLogBytes } } },
-          },
+          fix: nodeFix(`Limit the retained log to ${formatBytes(maxRetainedLogBytes)}`, id, { maxRetainedLogBytes }),
         },
       ];
     });

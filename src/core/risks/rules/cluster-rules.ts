@@ -1,155 +1,131 @@
-import { failureMinutesPerYear, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import {
+  downtimeMinutes,
+  fails,
+  failsConstantly,
+  failureMinutesPerYear,
+} from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
+import { listNames, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { formatCount, formatDurationMs, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
-const evenQuorum: StructuralRule = {
+/** A majority-quorum cluster has an even number of members, or fewer than three. */
+export const evenQuorum = nodeRule({
   id: "structure.even-quorum",
-  title: "Inefficient quorum size",
-  waitsForReview: true,
-  firesWhen: "A majority-quorum cluster has an even number of members, or fewer than three.",
   source: "Ongaro and Ousterhout 2014, In Search of an Understandable Consensus Algorithm (USENIX ATC).",
-  check: ({ design }) =>
-    design.nodes.flatMap((node) => {
-      const members = numericSetting(node, "members");
-      const isManaged = node.metrics.availabilityFrom === "service-level";
-      if (members === null || isManaged || (members >= 3 && members % 2 === 1)) return [];
-      const majority = Math.floor(members / 2) + 1;
-      const recommended = Math.max(3, members + 1);
-      return [
-        {
-          nodes: [node.id],
-          budgetImpact: {
-            lost: members < 3 ? 1 : 0,
-            minutesPerYear: (1 - node.metrics.availability) * minutesPerAverageYear,
-          },
-          title:
-            members < 3
-              ? `${node.name} loses quorum if one member fails`
-              : `${node.name} is no safer with ${formatQuantity(members, "member")} than with ${members - 1}`,
-          evidence: { members, majority, failuresTolerated: members - majority },
-          impact:
-            members < 3
-              ? `It has ${formatQuantity(members, "member")} and requires a majority. Tolerating one failure takes at least three.`
-              : `It tolerates ${formatQuantity(members - majority, "failure")}, the same as ${formatCount(members - 1)} members. If the network splits it in half, neither side has a quorum.`,
-          detection: `Monitor the healthy members of ${node.name}. A quorum requires ${formatCount(majority)}.`,
-          response: "Restore the failed member before another one fails.",
-          prevention: `Run ${formatCount(recommended)} members across three zones.`,
-          fix: {
-            title: `Run ${formatCount(recommended)} members`,
-            edit: { nodeSettings: { [node.id]: { members: recommended } } },
-          },
-        },
-      ];
-    }),
-};
+  check(node) {
+    const members = numericSetting(node, "members");
+    if (members === null || isManaged(node) || (members >= 3 && members % 2 === 1)) return null;
+    const majority = Math.floor(members / 2) + 1;
+    const recommended = Math.max(3, members + 1);
+    return {
+      budgetImpact: {
+        lost: members < 3 ? 1 : 0,
+        minutesPerYear: downtimeMinutes(node.metrics.availability),
+      },
+      title:
+        members < 3
+          ? `${node.name} loses quorum if one member fails`
+          : `${node.name} is no safer with ${formatQuantity(members, "member")} than with ${members - 1}`,
+      evidence: { members, majority, failuresTolerated: members - majority },
+      impact:
+        members < 3
+          ? `It has ${formatQuantity(members, "member")} and requires a majority. Tolerating one failure takes at least three.`
+          : `It tolerates ${formatQuantity(members - majority, "failure")}, the same as ${formatCount(members - 1)} members. If the network splits it in half, neither side has a quorum.`,
+      detection: `Monitor the healthy members of ${node.name}. A quorum requires ${formatCount(majority)}.`,
+      response: "Restore the failed member before another one fails.",
+      prevention: `Run ${formatCount(recommended)} members across three zones.`,
+      fix: nodeFix(`Run ${formatCount(recommended)} members`, node, { members: recommended }),
+    };
+  },
+});
 
-const slowLeaderFailover: StructuralRule = {
+/** Detecting a leader failure and electing a new leader takes longer than the RTO. */
+export const slowLeaderFailover = nodeRule({
   id: "structure.missing-heartbeat",
-  title: "Slow leader failover",
   waitsForReview: false,
-  firesWhen: "Detecting a leader failure and electing a new leader takes longer than the RTO.",
   source: "Chandra and Toueg 1996, Unreliable Failure Detectors for Reliable Distributed Systems (JACM 43).",
-  check: ({ design }) =>
-    design.nodes
-      // Skip data stores. The database rules report their slow failover, along with the data loss.
-      .filter(({ role, metrics }) => role !== "store" && metrics.failsOver)
-      .flatMap((node) => {
-        const detectionMs = numericSetting(node, "failureDetectionMs");
-        const promotionMs = numericSetting(node, "promotionMs") ?? 0;
-        const mtbfHours = numericSetting(node, "mtbfHours");
-        const { recoveryTimeObjectiveMs: rtoMs = null } = design.requirements;
-        if (detectionMs === null || mtbfHours === null || rtoMs === null) return [];
-        const takeoverMs = detectionMs + promotionMs;
-        if (takeoverMs <= rtoMs) return [];
-        return [
-          {
-            nodes: [node.id],
-            budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(mtbfHours, takeoverMs / 60_000) },
-            title: `${node.name} detects a leader failure too slowly`,
-            evidence: {
-              failureDetectionMs: detectionMs,
-              promotionMs,
-              takeoverMs,
-              recoveryTimeObjectiveMs: rtoMs,
-            },
-            impact: `Failover takes ${formatDurationMs(takeoverMs)}, including ${formatDurationMs(detectionMs)} to detect the failure. The RTO is ${formatDurationMs(rtoMs)}.`,
-            detection: `The leader sends no heartbeat for ${formatDurationMs(detectionMs)}.`,
-            response: "Promote a new leader manually if that's faster.",
-            prevention:
-              "Shorten the heartbeat interval or allow fewer missed heartbeats, leaving a margin for network delays.",
-          },
-        ];
-      }),
-};
+  // Skip data stores. The database rules report their slow failover, along with the data loss.
+  appliesTo: ({ role, metrics }) => role !== "store" && metrics.failsOver,
+  check(node, { design }) {
+    const detectionMs = numericSetting(node, "failureDetectionMs");
+    const promotionMs = numericSetting(node, "promotionMs") ?? 0;
+    const mtbfHours = numericSetting(node, "mtbfHours");
+    const { recoveryTimeObjectiveMs: rtoMs = null } = design.requirements;
+    if (detectionMs === null || mtbfHours === null || rtoMs === null) return null;
+    const takeoverMs = detectionMs + promotionMs;
+    if (takeoverMs <= rtoMs) return null;
+    return {
+      budgetImpact: fails(failureMinutesPerYear(mtbfHours, takeoverMs / 60_000)),
+      title: `${node.name} detects a leader failure too slowly`,
+      evidence: {
+        failureDetectionMs: detectionMs,
+        promotionMs,
+        takeoverMs,
+        recoveryTimeObjectiveMs: rtoMs,
+      },
+      impact: `Failover takes ${formatDurationMs(takeoverMs)}, including ${formatDurationMs(detectionMs)} to detect the failure. The RTO is ${formatDurationMs(rtoMs)}.`,
+      detection: `The leader sends no heartbeat for ${formatDurationMs(detectionMs)}.`,
+      response: "Promote a new leader manually if that's faster.",
+      prevention:
+        "Shorten the heartbeat interval or allow fewer missed heartbeats, leaving a margin for network delays.",
+    };
+  },
+});
 
-const idleConsumers: StructuralRule = {
+/** A consumer group has more consumers than the stream has partitions. */
+export const idleConsumers = nodeRule({
   id: "structure.idle-partition-consumers",
-  title: "Consumers without a partition",
-  waitsForReview: true,
-  firesWhen: "A consumer group has more consumers than the stream has partitions.",
   source: "Kreps, Narkhede, and Rao 2011, Kafka (NetDB).",
-  check: ({ design }) =>
-    design.nodes.flatMap((node) => {
-      const idle = node.metrics.backlog?.idleInstances ?? 0;
-      // Each active consumer owns a partition, so the active instance count gives the partition count.
-      const partitions = node.metrics.instances ?? 0;
-      // Allow two consumers even for one partition, because the idle one is a standby.
-      const neededInstances = Math.max(partitions, 2);
-      if (partitions + idle <= neededInstances) return [];
-      return [
-        {
-          nodes: [node.id],
-          budgetImpact: { minutesPerYear: 0 },
-          title: `${formatQuantity(idle, "instance")} of ${node.name} ${idle === 1 ? "is" : "are"} idle`,
-          evidence: { idleInstances: idle, instances: partitions + idle, partitions },
-          impact: `Each partition has one consumer per group, so only ${formatCount(partitions)} can be active. The rest are standbys.`,
-          detection: "Some consumers have no assigned partition.",
-          response: "No immediate action is needed.",
-          prevention: `Add partitions, or run ${formatCount(neededInstances)} instances.`,
-          ...setInstancesFix(node, neededInstances),
-        },
-      ];
-    }),
-};
+  check(node) {
+    const idle = node.metrics.backlog?.idleInstances ?? 0;
+    // Each active consumer owns a partition, so the active instance count gives the partition count.
+    const partitions = node.metrics.instances ?? 0;
+    // Allow two consumers even for one partition, because the idle one is a standby.
+    const neededInstances = Math.max(partitions, 2);
+    if (partitions + idle <= neededInstances) return null;
+    return {
+      title: `${formatQuantity(idle, "instance")} of ${node.name} ${idle === 1 ? "is" : "are"} idle`,
+      evidence: { idleInstances: idle, instances: partitions + idle, partitions },
+      impact: `Each partition has one consumer per group, so only ${formatCount(partitions)} can be active. The rest are standbys.`,
+      detection: "Some consumers have no assigned partition.",
+      prevention: `Add partitions, or run ${formatCount(neededInstances)} instances.`,
+      ...setInstancesFix(node, neededInstances),
+    };
+  },
+});
 
-const pushOverload: StructuralRule = {
+/** A topic pushes messages faster than a subscriber can process them, with no queue in between. */
+export const pushOverload = nodeRule({
   id: "structure.push-overload",
-  title: "Overloaded push subscriber",
-  waitsForReview: true,
-  firesWhen: "A topic pushes messages faster than a subscriber can process them, with no queue in between.",
   source: "Eugster et al. 2003, The Many Faces of Publish/Subscribe (ACM Computing Surveys 35).",
-  check: ({ design }) =>
-    design.nodes.flatMap((node) => {
-      const topics = node.callers.filter(({ from }) => from.kind === "pub-sub").map(({ from }) => from);
-      const { offeredUtilization, capacityPerSecond, arrivalsPerSecond } = node.metrics;
-      if (node.role === "broker" || topics.length === 0 || capacityPerSecond === null || offeredUtilization < 1)
-        return [];
-      const lost = 1 - 1 / Math.max(offeredUtilization, 1);
-      return [
-        {
-          nodes: [node.id, ...topics.map(({ id }) => id)],
-          budgetImpact: { lost, minutesPerYear: minutesPerAverageYear },
-          title: `${node.name} is overloaded by messages from ${formatNameList(topics.map(({ name }) => name))}`,
-          evidence: { arrivalsPerSecond, capacityPerSecond, offeredUtilization },
-          impact: `It receives ${formatRateOf(arrivalsPerSecond, "messages")} and can process ${formatRate(capacityPerSecond)}. Pushed messages aren't buffered.`,
-          detection: `Deliveries to ${node.name} are rejected or time out.`,
-          response: "Pause the subscription, and replay the missed messages later.",
-          prevention: "Add a dedicated queue between the topic and this subscriber.",
-          ...addInstancesFix(node),
-        },
-      ];
-    }),
-};
+  check(node) {
+    const topics = node.callers.filter(({ from }) => from.kind === "pub-sub").map(({ from }) => from);
+    const { offeredUtilization, capacityPerSecond, arrivalsPerSecond } = node.metrics;
+    if (node.role === "broker" || topics.length === 0 || capacityPerSecond === null || offeredUtilization < 1)
+      return null;
+    const lost = 1 - 1 / Math.max(offeredUtilization, 1);
+    return {
+      nodes: topics,
+      budgetImpact: failsConstantly(lost),
+      title: `${node.name} is overloaded by messages from ${listNames(topics)}`,
+      evidence: { arrivalsPerSecond, capacityPerSecond, offeredUtilization },
+      impact: `It receives ${formatRateOf(arrivalsPerSecond, "messages")} and can process ${formatRate(capacityPerSecond)}. Pushed messages aren't buffered.`,
+      detection: `Deliveries to ${node.name} are rejected or time out.`,
+      response: "Pause the subscription, and replay the missed messages later.",
+      prevention: "Add a dedicated queue between the topic and this subscriber.",
+      ...addInstancesFix(node),
+    };
+  },
+});
 
-const unjustified: StructuralRule = {
+/** A component has no documented reason to be in the design. */
+export const unjustified: StructuralRule = {
   id: "structure.unjustified-component",
-  title: "Components without a documented reason",
-  waitsForReview: true,
-  firesWhen: "A component has no documented reason to be in the design.",
   source: "Nygard 2011, Documenting Architecture Decisions.",
   check: ({ design }) => {
     const candidates = design.nodes.filter(({ id, role }) => role !== "source" && !isDerivedId(id));
@@ -157,23 +133,13 @@ const unjustified: StructuralRule = {
     if (undocumented.length === 0) return [];
     return [
       {
-        nodes: undocumented.map(({ id }) => id),
-        budgetImpact: { minutesPerYear: 0 },
+        nodes: undocumented,
         title: `${undocumented.length} of ${formatQuantity(candidates.length, "component")} ${undocumented.length === 1 ? "has" : "have"} no documented reason`,
         evidence: { partsWithoutReason: undocumented.length, parts: candidates.length },
-        impact: `Future readers can't tell whether the design still needs ${formatNameList(undocumented.map(({ name }) => name))}.`,
+        impact: `Future readers can't tell whether the design still needs ${listNames(undocumented)}.`,
         detection: "The team can't explain a component in a design review.",
-        response: "No immediate action is needed.",
         prevention: "For each component, write one sentence on why it's needed, with a supporting metric.",
       },
     ];
   },
 };
-
-export const clusterRules: readonly StructuralRule[] = [
-  evenQuorum,
-  slowLeaderFailover,
-  idleConsumers,
-  pushOverload,
-  unjustified,
-];

@@ -1,42 +1,40 @@
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, formatNameList, listNames, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { ReadReport } from "#src/core/results/data-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
-const weakQuorum: StructuralRule = {
+/** A journey that requires strong consistency reads from a data store with W + R ≤ N. */
+export const weakQuorum: StructuralRule = {
   id: "structure.weak-quorum",
-  title: "Read and write quorums don't overlap",
-  waitsForReview: true,
-  firesWhen: "A journey that requires strong consistency reads from a data store with W + R ≤ N.",
   source: "Gifford 1979, Weighted Voting for Replicated Data.",
   check: ({ report, design, nameOf }) =>
     report.data.quorums.flatMap(({ node, replicas, writeQuorum, readQuorum, overlaps, missProbability }) => {
-      const readers = strongReaders(report.data.journeys, (source) => source.node === node);
+      const readers = strongReaders(report, (source) => source.node === node);
       if (overlaps || readers.length === 0) return [];
-      const names = design.journeys
-        .filter(({ id }) => readers.some((reader) => reader.id === id))
-        .map(({ name }) => name);
-      const stale = readers.flatMap(({ sources }) => sources.filter((source) => source.node === node));
+      const stale = readers.flatMap(({ sources }) => sources);
       const requiredReadQuorum = replicas - writeQuorum + 1;
       return [
         {
           nodes: [node],
           budgetImpact: {
-            journeys: new Map(readers.map(({ id }) => [id, 1])),
+            journeys: allRequestsOf(readers),
             degraded: Math.max(...stale.map(({ staleAfterTenMs }) => staleAfterTenMs ?? missProbability)),
             minutesPerYear: minutesPerAverageYear,
           },
           title: `Reads from ${nameOf(node)} can miss the latest write`,
           evidence: { replicas, writeQuorum, readQuorum, missProbability },
-          impact: `With N = ${formatCount(replicas)}, W = ${formatCount(writeQuorum)}, and R = ${formatCount(readQuorum)}, up to ${formatPercent(missProbability)} of reads miss the latest write. Strong consistency is required for ${formatNameList(names)}.`,
+          impact: `With N = ${formatCount(replicas)}, W = ${formatCount(writeQuorum)}, and R = ${formatCount(readQuorum)}, up to ${formatPercent(missProbability)} of reads miss the latest write. Strong consistency is required for ${listNames(design.journeys.filter(({ id }) => itemById(readers, id)))}.`,
           detection: `Reads from ${nameOf(node)} return an older version than the last one written.`,
           response: "Retry critical reads against all replicas.",
           prevention: `Read from ${formatCount(requiredReadQuorum)} replicas so that at least one has the latest write.`,
-          fix: {
-            title: `Set the read quorum to ${formatCount(requiredReadQuorum)}`,
-            edit: { nodeSettings: { [node]: { readQuorum: requiredReadQuorum } } },
-          },
+          fix: nodeFix(`Set the read quorum to ${formatCount(requiredReadQuorum)}`, node, {
+            readQuorum: requiredReadQuorum,
+          }),
         },
       ];
     }),
@@ -45,20 +43,17 @@ const weakQuorum: StructuralRule = {
 /** Estimated fraction of reads that are stale because a slow read refilled the cache just after an invalidation. */
 const cacheRaceFraction = 1e-4;
 
-const isCacheRace = ({ through, ownWritesVisible }: JourneyReads["sources"][number]) =>
+const isCacheRace = ({ through, ownWritesVisible }: ReadReport["sources"][number]) =>
   through === "cache" && ownWritesVisible;
 
-const consistencyMismatch: StructuralRule = {
+/** A journey that requires strong consistency reads from replicas or caches that can lag. */
+export const consistencyMismatch: StructuralRule = {
   id: "structure.consistency-mismatch",
-  title: "Stale reads violate strong consistency",
-  waitsForReview: true,
-  firesWhen: "A journey that requires strong consistency reads from replicas or caches that can lag.",
   source: "Herlihy and Wing 1990, Linearizability; Kleppmann 2017, Designing Data-Intensive Applications, ch. 9.",
   check: ({ report, design, nameOf }) =>
-    strongReaders(report.data.journeys, ({ through }) => through !== "quorum").map(({ id, sources, offered }) => {
-      const staleSources = sources.filter(({ through }) => through !== "quorum");
-      const journey = design.journeys.find((candidate) => candidate.id === id);
-      const name = journey?.name ?? id;
+    strongReaders(report, ({ through }) => through !== "quorum").map(({ id, sources: staleSources, offered }) => {
+      const journey = required(itemById(design.journeys, id), "journey");
+      const { name } = journey;
       const sourceNames = formatNameList(staleSources.map(({ node }) => nameOf(node)));
       const perSecond = sumBy(staleSources, ({ staleReadsPerSecond }) => staleReadsPerSecond ?? 0);
       const staleForMs = Math.max(
@@ -68,7 +63,7 @@ const consistencyMismatch: StructuralRule = {
         nodes: staleSources.map(({ node }) => node),
         at: [id],
         budgetImpact: {
-          journeys: new Map([[id, 1]]),
+          journeys: allRequestsOf([id]),
           degraded: Math.max(
             ...staleSources.map(
               (staleSource) =>
@@ -79,7 +74,7 @@ const consistencyMismatch: StructuralRule = {
         },
         title: `${name} requires strong consistency but can read stale data`,
         evidence: {
-          readsPerSecond: journey?.offeredPerSecond ?? 0,
+          readsPerSecond: journey.offeredPerSecond,
           offered,
           staleReadsPerSecond: perSecond,
           settledAfterMs: staleForMs,
@@ -92,20 +87,15 @@ const consistencyMismatch: StructuralRule = {
     }),
 };
 
-type JourneyReads = Parameters<StructuralRule["check"]>[0]["report"]["data"]["journeys"][number];
-
-/**
- * Returns the journeys that require strong consistency but can get stale data from a replica or cache that `matches`
- * accepts.
- */
+/** Returns the journeys that require strong consistency but can get stale data, with only the sources that match. */
 function strongReaders(
-  reads: readonly JourneyReads[],
-  matches: (source: JourneyReads["sources"][number]) => boolean,
-): readonly JourneyReads[] {
-  return reads.filter(
-    ({ consistency, keepsConsistency, sources }) =>
-      consistency === "strong" && !keepsConsistency && sources.some(matches),
-  );
+  { data }: AnalysisReport,
+  matches: (source: ReadReport["sources"][number]) => boolean,
+): readonly ReadReport[] {
+  return data.journeys
+    .map((journey) => ({ ...journey, sources: journey.sources.filter(matches) }))
+    .filter(
+      ({ consistency, keepsConsistency, sources }) =>
+        consistency === "strong" && !keepsConsistency && sources.length > 0,
+    );
 }
-
-export const consistencyRules: readonly StructuralRule[] = [weakQuorum, consistencyMismatch];

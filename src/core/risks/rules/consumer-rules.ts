@@ -1,13 +1,19 @@
 import { consumersOf } from "#src/core/component-api/rules/broker/broker-helpers.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { assumedRecordBytes, formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import {
+  assumedRecordBytes,
+  formatNameList,
+  listNames,
+  numericSetting,
+} from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
-import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
+import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
 import { writingJourneysOf } from "./ownership-rules.ts";
@@ -15,17 +21,13 @@ import { writingJourneysOf } from "./ownership-rules.ts";
 /** A queue that gets fewer messages per second takes hours to fill a broker's memory. */
 const minFillRate = 200;
 
-const stalledConsumer = hazardRule(
-  {
-    id: "structure.backlog-blocks-producers",
-    title: "A stalled consumer fills the broker",
-    firesWhen: "Requests publish at least 200 messages/s to a self-hosted queue with no length limit or retention.",
-    source: "Nygard 2018, Release It!, ch. 5: create back pressure.",
-  },
-  (node, { design }) => {
+/** Requests publish at least 200 messages/s to a self-hosted queue with no length limit or retention. */
+export const stalledConsumer = hazardRule({
+  id: "structure.backlog-blocks-producers",
+  source: "Nygard 2018, Release It!, ch. 5: create back pressure.",
+  check(node, { design }) {
     const { name, kind, metrics, callers } = node;
-    if (kind !== "queue" || metrics.availabilityFrom === "service-level" || metrics.demandPerSecond < minFillRate)
-      return null;
+    if (kind !== "queue" || isManaged(node) || metrics.demandPerSecond < minFillRate) return null;
     const consumer = consumersOf(node)[0]?.to;
     const isBounded = (numericSetting(node, "maxMessages") ?? numericSetting(node, "retentionHours")) !== null;
     if (consumer === undefined || isBounded || !requestPathOf(design).has(node)) return null;
@@ -33,9 +35,9 @@ const stalledConsumer = hazardRule(
     const backlogPerHour = Math.round(metrics.demandPerSecond * 3600);
     const producers = formatNameList(callers.filter(({ callerWaits }) => callerWaits).map(({ from }) => from.name));
     return {
-      nodes: [consumer.id],
+      nodes: [consumer],
       // Estimate: half of all hangs last long enough.
-      budgetImpact: { lost: 1, minutesPerYear: hangMinutesPerYear / 2 },
+      budgetImpact: fails(hangMinutesPerYear / 2),
       title: `A stall in ${consumer.name} fills ${name} and blocks its producers`,
       evidence: { backlogPerHour },
       impact: `If ${(dependency ?? consumer).name} hangs, the backlog grows by ${formatCount(backlogPerHour)} messages per hour (${formatBytes(backlogPerHour * assumedRecordBytes)} at 1 kB each). Once the broker is out of memory or disk, ${producers} can't publish.`,
@@ -44,7 +46,7 @@ const stalledConsumer = hazardRule(
       prevention: "Set a max queue length and an overflow policy, and size the broker for the longest consumer outage.",
     };
   },
-);
+});
 
 /** Repeating a put to a key, an object, or an index is harmless. Repeating a call to one of these usually isn't. */
 const sideEffectKinds: ReadonlySet<string> = new Set(["relational-database", "notification-provider", "external-api"]);
@@ -58,15 +60,14 @@ function hasSideEffect({ from, to, retries, callsPerSecond, batch }: CallFacts):
 const isSafe = ({ idempotent, definition, to }: CallFacts): boolean =>
   idempotent || hasTrait(definition, "deduplicates") || hasTrait(to.definition, "deduplicates");
 
-const repeatedSideEffect = hazardRule(
-  {
-    id: "structure.repeated-side-effect",
-    title: "Redelivery repeats a side effect",
-    firesWhen:
-      "An at-least-once consumer writes to a relational database or a third party without deduplicating, or a write to a third party is retried after a timeout.",
-    source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
-  },
-  (node, context) => {
+/**
+ * An at-least-once consumer writes to a relational database or a third party without deduplicating, or a write to a
+ * third party is retried after a timeout.
+ */
+export const repeatedSideEffect = hazardRule({
+  id: "structure.repeated-side-effect",
+  source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
+  check(node, context) {
     const delivery = node.callers.find(
       ({ from: { settings } }) =>
         settings["deliveryGuarantee"] === "at-least-once" && settings["repeatedMessages"] === "not-stated",
@@ -94,10 +95,10 @@ const repeatedSideEffect = hazardRule(
     // A duplicate at a third party can't be rolled back, so it counts in full even if few requests make the call.
     const journeys = new Map(retried?.to.visits.map(({ journey }) => [journey.id, 1]));
     return {
-      edges: calls.map(({ id }) => id),
+      edges: calls,
       maxSeverity: severity,
       ...(retried && severity !== "low" && { minSeverity: severity }),
-      ...(retried && { budgetImpact: { journeys, lost: 1, minutesPerYear: hangMinutesPerYear } }),
+      ...(retried && { budgetImpact: fails(hangMinutesPerYear, journeys) }),
       title: retried
         ? `A retry can repeat a call from ${node.name} that ${retried.to.name} already processed`
         : `A redelivered message repeats calls from ${node.name} to ${formatNameList(calls.map(({ to }) => to.name))}`,
@@ -108,16 +109,13 @@ const repeatedSideEffect = hazardRule(
       prevention: "Use the message ID as a unique key or an idempotency key, then mark the connection as idempotent.",
     };
   },
-);
+});
 
-const retriedWrite = hazardRule(
-  {
-    id: "structure.retried-write",
-    title: "Write retried without an idempotency key",
-    firesWhen: "In a sketch, a write that adds a row or a message is retried after a timeout, with no deduplication.",
-    source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
-  },
-  (node, context) => {
+/** In a sketch, a write that adds a row or a message is retried after a timeout, with no deduplication. */
+export const retriedWrite = hazardRule({
+  id: "structure.retried-write",
+  source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
+  check(node, context) {
     const canRepeat = (call: CallFacts): boolean => !isSafe(call) && writingJourneysOf(context, call).length > 0;
     const next = ({ to }: CallFacts): readonly CallFacts[] =>
       ["router", "server"].includes(to.role) && !to.callees.some(isSafe) ? to.callees.filter(canRepeat) : [];
@@ -134,7 +132,7 @@ const retriedWrite = hazardRule(
     return {
       edges: [id],
       minSeverity: "medium",
-      title: `A retry from ${from.name} can duplicate a write to ${formatNameList(stores.map(({ name }) => name))}`,
+      title: `A retry from ${from.name} can duplicate a write to ${listNames(stores)}`,
       evidence: { retries },
       impact: `A call to ${node.name} that times out may still succeed, so an insert or an increment can happen ${retries + 1} times. The design shows no idempotency key.`,
       detection: "Two records with the same request ID.",
@@ -143,6 +141,4 @@ const retriedWrite = hazardRule(
         "Send the same key with every attempt and store it with the write. Then mark the connection as idempotent.",
     };
   },
-);
-
-export const consumerRules: readonly StructuralRule[] = [stalledConsumer, repeatedSideEffect, retriedWrite];
+});

@@ -1,11 +1,12 @@
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, edgeFix, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import type { StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /** As a rule of thumb, a batch API isn't worthwhile below this call count or this fraction of a journey's latency. */
 const minSequentialCalls = 5;
@@ -13,12 +14,12 @@ const minLatencyFraction = 0.25;
 /** Maximum value of the `callsPerTrip` setting. */
 const maxCallsPerTrip = 10_000;
 
-const sequentialCalls: StructuralRule = {
+/**
+ * A component calls another at least five times per request, and those calls take at least 25% of the latency. In a
+ * sketch, ten calls always count.
+ */
+export const sequentialCalls: StructuralRule = {
   id: "structure.calls-in-turn",
-  title: "Sequential calls that could be batched (N+1)",
-  waitsForReview: true,
-  firesWhen:
-    "A component calls another at least five times per request, and those calls take at least 25% of the latency. In a sketch, ten calls always count.",
   source: "Fowler 2002, Patterns of Enterprise Application Architecture: remote facade (citation not verified).",
   check: ({ design }) =>
     design.nodes
@@ -46,12 +47,12 @@ const sequentialCalls: StructuralRule = {
         // A default service time can't show that this many calls are cheap.
         if (isFast && !(to.definition.guessed && calls >= 2 * minSequentialCalls)) return [];
         return {
-          nodes: [from.id, to.id],
-          edges: [call.id],
-          at: [call.id],
+          nodes: [from, to],
+          edges: [call],
+          at: [call],
           // Every call is exposed to each slowdown of the callee.
           budgetImpact: {
-            journeys: new Map([[journey.id, 1]]),
+            journeys: allRequestsOf([journey]),
             degraded: shareOfTime,
             minutesPerYear: calls * hangMinutesPerYear,
           },
@@ -62,10 +63,11 @@ const sequentialCalls: StructuralRule = {
           detection: `Traces of ${journey.name} show a staircase of calls to ${to.name}.`,
           response: "Run independent calls in parallel.",
           prevention: `Batch the calls to ${to.name} into one request.`,
-          fix: {
-            title: `Batch ${formatCount(Math.min(maxCallsPerTrip, lookups))} calls to ${to.name} per round trip`,
-            edit: { edgeSettings: { [call.id]: { callsPerTrip: Math.min(maxCallsPerTrip, Math.ceil(lookups)) } } },
-          },
+          fix: edgeFix(
+            `Batch ${formatCount(Math.min(maxCallsPerTrip, lookups))} calls to ${to.name} per round trip`,
+            [call],
+            { callsPerTrip: Math.min(maxCallsPerTrip, Math.ceil(lookups)) },
+          ),
         };
       }),
 };
@@ -88,37 +90,29 @@ function measureSequentialCalls(call: CallFacts, journey: JourneyFacts) {
 /** Estimate: once a year, an import, backup, or traffic spike saturates the disks for 30 minutes. */
 const contentionMinutesPerYear = 30;
 
-const sharedDisk: StructuralRule = {
+/** Data stores of different types use the same block storage. */
+export const sharedDisk = nodeRule({
   id: "structure.shared-disk",
-  title: "Data stores share a disk",
-  waitsForReview: true,
-  firesWhen: "Data stores of different types use the same block storage.",
   source: "Gregg 2020, Systems Performance, ch. 9: disks (citation not verified).",
-  check: ({ design }) =>
-    design.nodes
-      .filter(({ kind, metrics }) => kind === "block-storage" && !metrics.saturated)
-      .flatMap(({ id, name, callers, metrics }): readonly StructuralFinding[] => {
-        const calls = callers
-          .filter(({ from, callsPerSecond }) => from.role === "store" && callsPerSecond > 0)
-          .sort((first, second) => second.callsPerSecond - first.callsPerSecond);
-        const [busiest] = calls;
-        const other = calls.find(({ from }) => from.kind !== busiest?.from.kind);
-        if (busiest === undefined || other === undefined || metrics.capacityPerSecond === null) return [];
-        const sparePerSecond = metrics.capacityPerSecond - metrics.arrivalsPerSecond;
-        return [
-          {
-            nodes: [id, ...calls.map(({ from }) => from.id)],
-            at: [id],
-            budgetImpact: { lost: 1, minutesPerYear: contentionMinutesPerYear },
-            title: `${formatNameList(calls.map(({ from }) => from.name))} share ${name}`,
-            evidence: { stores: calls.length, sparePerSecond },
-            impact: `The disks have ${formatRateOf(sparePerSecond, "operations")} of headroom. If ${other.from.name} uses it up or the disks slow down, requests to ${busiest.from.name} slow down too.`,
-            detection: `${busiest.from.name} responds slowly while its CPU is idle.`,
-            response: "Pause nonurgent work, such as imports, backups, and copy jobs.",
-            prevention: `Give ${busiest.from.name} dedicated disks.`,
-          },
-        ];
-      }),
-};
-
-export const contentionRules: readonly StructuralRule[] = [sequentialCalls, sharedDisk];
+  appliesTo: ({ kind, metrics }) => kind === "block-storage" && !metrics.saturated,
+  check({ id, name, callers, metrics }) {
+    const calls = callers
+      .filter(({ from, callsPerSecond }) => from.role === "store" && callsPerSecond > 0)
+      .sort((first, second) => second.callsPerSecond - first.callsPerSecond);
+    const [busiest] = calls;
+    const other = calls.find(({ from }) => from.kind !== busiest?.from.kind);
+    if (busiest === undefined || other === undefined || metrics.capacityPerSecond === null) return null;
+    const sparePerSecond = metrics.capacityPerSecond - metrics.arrivalsPerSecond;
+    return {
+      nodes: calls.map(({ from }) => from),
+      at: [id],
+      budgetImpact: fails(contentionMinutesPerYear),
+      title: `${formatNameList(calls.map(({ from }) => from.name))} share ${name}`,
+      evidence: { stores: calls.length, sparePerSecond },
+      impact: `The disks have ${formatRateOf(sparePerSecond, "operations")} of headroom. If ${other.from.name} uses it up or the disks slow down, requests to ${busiest.from.name} slow down too.`,
+      detection: `${busiest.from.name} responds slowly while its CPU is idle.`,
+      response: "Pause nonurgent work, such as imports, backups, and copy jobs.",
+      prevention: `Give ${busiest.from.name} dedicated disks.`,
+    };
+  },
+});

@@ -1,12 +1,12 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { upstreamNodes, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
-import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
+import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
 import { writingJourneysOf } from "./ownership-rules.ts";
@@ -37,14 +37,11 @@ const minServices = 3;
 const isCoordinated = (node: NodeFacts): boolean =>
   [...upstreamNodes(node)].some(({ kind }) => kind === "saga-orchestrator" || kind === "two-phase-commit");
 
-const partialWrite = hazardRule(
-  {
-    id: "structure.partial-write",
-    title: "Write spans several systems",
-    firesWhen: "Without a saga, one request charges a payment and writes elsewhere, or writes through three services.",
-    source: "Garcia-Molina and Salem 1987, Sagas (citation not verified).",
-  },
-  (node, context) => {
+/** Without a saga, one request charges a payment and writes elsewhere, or writes through three services. */
+export const partialWrite = hazardRule({
+  id: "structure.partial-write",
+  source: "Garcia-Molina and Salem 1987, Sagas (citation not verified).",
+  check(node, context) {
     if (!runsCode(node) || node.callees.length < 2 || !requestPathOf(context.design).has(node)) return null;
     const isProvider = ({ to }: CallFacts): boolean => to.kind === "payment-provider";
     const isWrite = (call: CallFacts): boolean => writingJourneysOf(context, call).length > 0;
@@ -61,7 +58,7 @@ const partialWrite = hazardRule(
       const others = isCharged && stores.length > 0 ? stores : [...services, ...stores];
       if ((isCharged ? others.length === 0 : services.length < minServices) || isCoordinated(node)) continue;
       return {
-        budgetImpact: { journeys: writersOf(node), lost: 1, minutesPerYear: hangMinutesPerYear },
+        budgetImpact: fails(hangMinutesPerYear, writersOf(node)),
         ...(isCharged && { minSeverity: "medium" }),
         title: `${node.name} can ${isCharged ? "charge a customer and then fail" : "fail halfway through a write"}`,
         evidence: { writesPerSecond: visit.writesPerSecond, steps: others.length + Number(isCharged) },
@@ -74,16 +71,13 @@ const partialWrite = hazardRule(
     }
     return null;
   },
-);
+});
 
-const requiredFanOut = hazardRule(
-  {
-    id: "structure.no-degradation",
-    title: "No graceful degradation",
-    firesWhen: "A read requires at least three services, and none of the caller's calls is optional.",
-    source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: graceful degradation.",
-  },
-  (node) => {
+/** A read requires at least three services, and none of the caller's calls is optional. */
+export const requiredFanOut = hazardRule({
+  id: "structure.no-degradation",
+  source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: graceful degradation.",
+  check(node) {
     if (!runsCode(node) || node.callees.length < minServices || node.callees.some(({ optional }) => optional))
       return null;
     const visit = maxBy(
@@ -102,16 +96,13 @@ const requiredFanOut = hazardRule(
       prevention: "Make nonessential calls optional, with a short timeout and a default response.",
     };
   },
-);
+});
 
-const blockingNotification = hazardRule(
-  {
-    id: "structure.blocking-notification",
-    title: "Requests wait for a notification",
-    firesWhen: "A request that also does other work requires a call to a notification provider.",
-    source: "Nygard 2018, Release It!, ch. 5: decoupling middleware.",
-  },
-  (node, { design }) => {
+/** A request that also does other work requires a call to a notification provider. */
+export const blockingNotification = hazardRule({
+  id: "structure.blocking-notification",
+  source: "Nygard 2018, Release It!, ch. 5: decoupling middleware.",
+  check(node, { design }) {
     const call = node.callees.find((each) => each.to.kind === "notification-provider" && isRequiredCall(each));
     if (call === undefined || !runsCode(node) || !requestPathOf(design).has(node)) return null;
     const { to, callsPerSecond } = call;
@@ -119,9 +110,9 @@ const blockingNotification = hazardRule(
       node.callees.some((other) => other.to.kind !== to.kind) || node.callers.some(({ from }) => runsCode(from));
     if (!hasOtherWork || to.outageErrorRates.size === 0) return null;
     return {
-      nodes: [to.id],
-      edges: [call.id],
-      budgetImpact: { journeys: to.outageErrorRates, lost: 1, minutesPerYear: hangMinutesPerYear },
+      nodes: [to],
+      edges: [call],
+      budgetImpact: fails(hangMinutesPerYear, to.outageErrorRates),
       title: `${node.name} calls ${to.name} in the request path`,
       evidence: { callsPerSecond },
       impact: `${formatRateOf(callsPerSecond)} wait for a notification to be sent. They fail if ${to.name} does, even if their other work succeeded.`,
@@ -130,6 +121,4 @@ const blockingNotification = hazardRule(
       prevention: "Send notifications from a queue, and retry them there.",
     };
   },
-);
-
-export const couplingRules: readonly StructuralRule[] = [partialWrite, requiredFanOut, blockingNotification];
+});

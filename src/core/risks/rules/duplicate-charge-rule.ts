@@ -1,63 +1,54 @@
 import { defaultDuplicateRatio } from "#src/core/component-api/rules/broker/duplicate-delivery.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import { callRateOf, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { dailyTotal, edgeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
-export const duplicateChargeRule: StructuralRule = {
+/** A retry or a redelivered message can repeat a write to a payment provider that has no idempotency key. */
+export const duplicateChargeRule = nodeRule({
   id: "structure.duplicate-charge",
-  title: "Payment retried without an idempotency key",
-  waitsForReview: true,
-  firesWhen: "A retry or a redelivered message can repeat a write to a payment provider that has no idempotency key.",
   source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
-  check: ({ design }) =>
-    design.nodes.flatMap((provider): readonly StructuralFinding[] => {
-      if (provider.kind !== "payment-provider" || provider.writesPerSecond === 0) return [];
-      const repeats = findRepeats(provider);
-      const worst = maxBy(repeats, (item) => item.ratio);
-      if (worst === undefined) return [];
-      const { id, name, callers } = provider;
-      const { call, ratio, timeoutMs } = worst;
-      const charges = unique(repeats.map(({ charge }) => charge));
-      const rateOf = (calls: readonly CallFacts[]) => sumBy(calls, (each) => each.callsPerSecond);
-      const chargesPerDay = dailyTotal(design, (provider.writesPerSecond * rateOf(charges)) / rateOf(callers));
-      const duplicatesPerDay = chargesPerDay * ratio;
-      const cause =
-        call.from.role === "broker"
-          ? `${call.from.name} redelivers a message if ${call.to.name} fails after the charge.`
-          : `${call.from.name} repeats its call to ${call.to.name}, even if the charge already succeeded.`;
-      const estimate =
-        timeoutMs === null
-          ? `If that happens to ${formatPercent(ratio)} of payments, there are`
-          : `About ${formatPercent(ratio)} of payments take longer than ${formatDurationMs(timeoutMs)}, which causes`;
-      return [
-        {
-          nodes: [id, call.from.id],
-          edges: charges.map((charge) => charge.id),
-          at: [id],
-          // A caller that stores idempotency keys may also pass them on.
-          ...(worst.charge.from.callees.some(({ to }) => hasTrait(to.definition, "deduplicates")) && {
-            maxSeverity: "medium",
-          }),
-          budgetImpact: { journeys: writersOf(provider), lost: ratio, minutesPerYear: minutesPerAverageYear },
-          title: `A retry can charge a customer twice at ${name}`,
-          evidence: { chargesPerDay, duplicateRatio: ratio, duplicatesPerDay },
-          impact: `The design shows no idempotency key on this call. ${cause} ${estimate} ${formatNumber(duplicatesPerDay, { digits: 2 })} duplicate charges per day.`,
-          detection: `Two charges at ${name} have the same order ID.`,
-          response: "Turn off the retries, reconcile charges with orders, and refund the duplicates.",
-          prevention: `Send ${name} an idempotency key that's the same for every attempt, such as the order ID.`,
-          fix: {
-            title: `Send an idempotency key to ${name}`,
-            edit: { edgeSettings: Object.fromEntries(charges.map((charge) => [charge.id, { idempotent: true }])) },
-          },
-        },
-      ];
-    }),
-};
+  check(provider, { design }) {
+    if (provider.kind !== "payment-provider" || provider.writesPerSecond === 0) return null;
+    const repeats = findRepeats(provider);
+    const worst = maxBy(repeats, (item) => item.ratio);
+    if (worst === undefined) return null;
+    const { id, name, callers } = provider;
+    const { call, ratio, timeoutMs } = worst;
+    const charges = unique(repeats.map(({ charge }) => charge));
+    const chargesPerDay = dailyTotal(design, (provider.writesPerSecond * callRateOf(charges)) / callRateOf(callers));
+    const duplicatesPerDay = chargesPerDay * ratio;
+    const cause =
+      call.from.role === "broker"
+        ? `${call.from.name} redelivers a message if ${call.to.name} fails after the charge.`
+        : `${call.from.name} repeats its call to ${call.to.name}, even if the charge already succeeded.`;
+    const estimate =
+      timeoutMs === null
+        ? `If that happens to ${formatPercent(ratio)} of payments, there are`
+        : `About ${formatPercent(ratio)} of payments take longer than ${formatDurationMs(timeoutMs)}, which causes`;
+    return {
+      nodes: [call.from],
+      edges: charges,
+      at: [id],
+      // A caller that stores idempotency keys may also pass them on.
+      ...(worst.charge.from.callees.some(({ to }) => hasTrait(to.definition, "deduplicates")) && {
+        maxSeverity: "medium",
+      }),
+      budgetImpact: { journeys: writersOf(provider), lost: ratio, minutesPerYear: minutesPerAverageYear },
+      title: `A retry can charge a customer twice at ${name}`,
+      evidence: { chargesPerDay, duplicateRatio: ratio, duplicatesPerDay },
+      impact: `The design shows no idempotency key on this call. ${cause} ${estimate} ${formatNumber(duplicatesPerDay, { digits: 2 })} duplicate charges per day.`,
+      detection: `Two charges at ${name} have the same order ID.`,
+      response: "Turn off the retries, reconcile charges with orders, and refund the duplicates.",
+      prevention: `Send ${name} an idempotency key that's the same for every attempt, such as the order ID.`,
+      fix: edgeFix(`Send an idempotency key to ${name}`, charges, { idempotent: true }),
+    };
+  },
+});
 
 interface Repeat {
   /** The call that's retried, hedged, or redelivered. */

@@ -1,9 +1,10 @@
+import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts";
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { listNames, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /**
  * Estimate: a deployment, migration, or failure replaces the instance monthly, and users notice 30 minutes of lost
@@ -26,45 +27,34 @@ const reasons = {
   },
 } as const;
 
-export const ephemeralDataRule: StructuralRule = {
+/** Writes are stored only on a single instance's ephemeral disk, or in a cache with no replicas or TTL. */
+export const ephemeralDataRule = nodeRule({
   id: "structure.data-dies-with-instance",
-  title: "Data on ephemeral storage",
-  waitsForReview: true,
-  firesWhen: "Writes are stored only on a single instance's ephemeral disk, or in a cache with no replicas or TTL.",
   source: "Wiggins 2011, The Twelve-Factor App: processes are stateless; Kubernetes documentation, Volumes: emptyDir.",
-  check: ({ design }) =>
-    design.nodes.flatMap((node): readonly StructuralFinding[] => {
-      const reason = ephemeralReasonOf(node, design.nodes);
-      if (reason === null) return [];
-      const { id, name, writesPerSecond, visits } = node;
-      const writers = formatNameList(
-        visits.filter((visit) => visit.writesPerSecond > 0).map(({ journey }) => journey.name),
-      );
-      // A sketch doesn't show whether the data is disposable, or whether the cache persists it. A database
-      // elsewhere in the design suggests that the choice is deliberate.
-      const mayBeDisposable = reason === "only-in-cache" && node.definition.guessed !== undefined;
-      const effect = mayBeDisposable ? { degraded: 1 } : { lost: 1 };
-      return [
-        {
-          nodes: [id],
-          budgetImpact: { journeys: writersOf(node), ...effect, minutesPerYear: lostWorkMinutesPerYear },
-          ...(mayBeDisposable && { maxSeverity: design.nodes.some(({ role }) => role === "store") ? "low" : "medium" }),
-          title: `${name} loses its data if its instance is replaced`,
-          evidence: { writesPerSecond, reason },
-          impact: `It receives ${formatRateOf(writesPerSecond, "writes")} from ${writers}. ${reasons[reason].why}. A deployment, migration, or crash erases all of the data.`,
-          detection: `The record count in ${name} drops to zero.`,
-          response: "Notify users which data they need to reenter.",
-          prevention: reasons[reason].prevention,
-          ...(reason === "own-disk" && {
-            fix: {
-              title: "Use a persistent disk",
-              edit: { nodeSettings: { [id]: { dataKeptOn: "lasting-disk" } } },
-            },
-          }),
-        },
-      ];
-    }),
-};
+  check(node, { design }) {
+    const reason = ephemeralReasonOf(node, design.nodes);
+    if (reason === null) return null;
+    const { id, name, writesPerSecond, visits } = node;
+    const writers = listNames(visits.filter((visit) => visit.writesPerSecond > 0).map(({ journey }) => journey));
+    // A sketch doesn't show whether the data is disposable, or whether the cache persists it. A database
+    // elsewhere in the design suggests that the choice is deliberate.
+    const mayBeDisposable = reason === "only-in-cache" && node.definition.guessed !== undefined;
+    const effect = mayBeDisposable ? degrades : fails;
+    return {
+      budgetImpact: effect(lostWorkMinutesPerYear, writersOf(node)),
+      ...(mayBeDisposable && { maxSeverity: design.nodes.some(({ role }) => role === "store") ? "low" : "medium" }),
+      title: `${name} loses its data if its instance is replaced`,
+      evidence: { writesPerSecond, reason },
+      impact: `It receives ${formatRateOf(writesPerSecond, "writes")} from ${writers}. ${reasons[reason].why}. A deployment, migration, or crash erases all of the data.`,
+      detection: `The record count in ${name} drops to zero.`,
+      response: "Notify users which data they need to reenter.",
+      prevention: reasons[reason].prevention,
+      ...(reason === "own-disk" && {
+        fix: nodeFix("Use a persistent disk", id, { dataKeptOn: "lasting-disk" }),
+      }),
+    };
+  },
+});
 
 function ephemeralReasonOf(node: NodeFacts, nodes: readonly NodeFacts[]): keyof typeof reasons | null {
   const { kind, settings, metrics } = node;

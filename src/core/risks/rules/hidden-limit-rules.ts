@@ -1,8 +1,8 @@
 import { consumersOf } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { callsOnMiss } from "#src/core/component-api/rules/cache/cache-helpers.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { CallFacts, NodeFacts, VisitFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { groupBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
@@ -10,7 +10,7 @@ import { formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/c
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { clientCallsOf } from "../evaluation/proxied-calls.ts";
-import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
+import { hazardRule } from "../evaluation/structural-rule.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
 
 const source = "Nygard 2018, Release It!, ch. 4: unbalanced capacities.";
@@ -19,24 +19,23 @@ const source = "Nygard 2018, Release It!, ch. 4: unbalanced capacities.";
 const typicalQuota = 100;
 const typicalTokensPerMinute = 500_000;
 
-const unknownQuota = hazardRule(
-  {
-    id: "structure.unknown-quota",
-    title: "Heavy use of a third party with no known quota",
-    firesWhen:
-      "An external API or a payment provider with no rate limit or capacity set gets at least 100 req/s or 500,000 tokens/min.",
-    source,
-  },
-  (node) => {
+/**
+ * An external API or a payment provider with no rate limit or capacity set gets at least 100 req/s or 500,000
+ * tokens/min.
+ */
+export const unknownQuota = hazardRule({
+  id: "structure.unknown-quota",
+  source,
+  check(node) {
     const { demandPerSecond, rateLimit, saturated } = node.metrics;
     const isMetered = node.kind === "external-api" || node.kind === "payment-provider";
     if (!isMetered || rateLimit !== null || node.isSet("capacityPerSecond")) return null;
     const { inputTokens = 0, outputTokens = 0 } = userSettings(node.definition);
     const tokens = Math.round(60 * demandPerSecond * (Number(inputTokens) + Number(outputTokens)));
     if ((demandPerSecond < typicalQuota && tokens < typicalTokensPerMinute) || saturated) return null;
-    const journeys = new Map(node.visits.map(({ journey }) => [journey.id, 1]));
+    const journeys = allRequestsOf(node.visits.map(({ journey }) => journey));
     return {
-      budgetImpact: { journeys, degraded: 1, minutesPerYear: hangMinutesPerYear },
+      budgetImpact: degrades(hangMinutesPerYear, journeys),
       ...(tokens > 0 && { minSeverity: "medium" }),
       title: `${node.name} gets ${tokens > 0 ? `${formatCount(tokens)} tokens/min` : formatRateOf(demandPerSecond)}, and its quota isn't known`,
       evidence: { demandPerSecond },
@@ -46,20 +45,16 @@ const unknownQuota = hazardRule(
       prevention: "Look up the quota and the price, and set them. Cache, filter, or batch the calls.",
     };
   },
-);
+});
 
 const behindRouter = (node: NodeFacts): NodeFacts =>
   (node.role === "router" && node.callees.length === 1 && node.callees[0]?.to) || node;
 
-const coldFallback = hazardRule(
-  {
-    id: "structure.fallback-capacity",
-    title: "Fallback can't take the full load",
-    firesWhen:
-      "A fallback has less capacity than the call that it backs needs, or is a third party with no known quota.",
-    source,
-  },
-  ({ callees }) => {
+/** A fallback has less capacity than the call that it backs needs, or is a third party with no known quota. */
+export const coldFallback = hazardRule({
+  id: "structure.fallback-capacity",
+  source,
+  check({ callees }) {
     const fallback = callees.find(({ condition }) => condition === "fallback");
     const backed = callees.filter(
       (call) => isRequiredCall(call) && (callees.length === 2 || call.order === fallback?.order),
@@ -78,7 +73,7 @@ const coldFallback = hazardRule(
     if (role === "broker" || metrics.autoSized || (!isSmaller && callsPerSecond <= (capacityPerSecond ?? 1)))
       return null;
     return {
-      edges: [fallback.id],
+      edges: [fallback],
       ...(isSmaller && { minSeverity: "medium" }),
       title: `${name} may not handle the full load of ${active.name}`,
       evidence: { callsPerSecond, capacityPerSecond },
@@ -88,20 +83,16 @@ const coldFallback = hazardRule(
       prevention: "Reserve capacity for the full load, and send the fallback some traffic all the time.",
     };
   },
-);
+});
 
 /** Estimates. Teams rarely load test at this multiple of peak, and most origins handle a lower rate than this. */
 const coldLoad = { minMultiple: 4, minPerSecond: 2000 };
 
-const coldOrigin = hazardRule(
-  {
-    id: "structure.cold-origin",
-    title: "An empty cache multiplies the load on an unmeasured origin",
-    firesWhen:
-      "You set a hit ratio, and without it, an origin with a default capacity gets 4× its load and 2,000 req/s.",
-    source,
-  },
-  (cache, { design, solve }) => {
+/** You set a hit ratio, and without it, an origin with a default capacity gets 4× its load and 2,000 req/s. */
+export const coldOrigin = hazardRule({
+  id: "structure.cold-origin",
+  source,
+  check(cache, { design, solve }) {
     const hitRatio = cache.metrics.cache?.hitRatio ?? 0;
     if (hitRatio === 1 || !("hitRatio" in userSettings(cache.definition))) return null;
     const [origin, other] = unique(callsOnMiss(cache).map(({ to }) => behindRouter(to).primary));
@@ -131,17 +122,13 @@ const coldOrigin = hazardRule(
       };
     };
   },
-);
+});
 
 /** One tenant or key can plausibly add this fraction of all traffic (an estimate). */
 const plausibleSkew = 0.15;
 
 /** Returns the equal units that split a component's traffic by key, and their utilization. */
-function keyedUnitsOf(node: NodeFacts): {
-  readonly unit: string;
-  readonly count: number;
-  readonly utilization: number;
-} {
+function keyedUnitsOf(node: NodeFacts) {
   const { kind, metrics, callees } = node;
   const busiest = (calls: readonly CallFacts[]): number =>
     Math.max(0, ...calls.map(({ to }) => to.metrics.demandUtilization));
@@ -164,15 +151,11 @@ function keyedUnitsOf(node: NodeFacts): {
   return { unit: "shard", count: numericSetting(node, "shards") ?? 1, utilization: metrics.demandUtilization };
 }
 
-const keySkew = hazardRule(
-  {
-    id: "structure.key-skew",
-    title: "No headroom for a large tenant or hot key",
-    firesWhen:
-      "Keys are assumed to be even, and one key that adds 15% to the traffic saturates a shard, partition, or cell.",
-    source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 6: skewed workloads and hot spots.",
-  },
-  (node) => {
+/** Keys are assumed to be even, and one key that adds 15% to the traffic saturates a shard, partition, or cell. */
+export const keySkew = hazardRule({
+  id: "structure.key-skew",
+  source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 6: skewed workloads and hot spots.",
+  check(node) {
     const { unit, count, utilization } = keyedUnitsOf(node);
     const hotKeyShare = (1 / utilization - 1) / count;
     if (count < 2 || node.role === "replica" || node.isHotShard || !(hotKeyShare > 0 && hotKeyShare <= plausibleSkew))
@@ -187,18 +170,14 @@ const keySkew = hazardRule(
       prevention: "Limit the rate of each tenant, and split or isolate the largest keys.",
     };
   },
-);
+});
 
-const batchOnPrimary = hazardRule(
-  {
-    id: "structure.batch-on-primary",
-    supersedes: ["structure.calls-in-turn"],
-    title: "Jobs or reports share a database with users",
-    firesWhen:
-      "A scheduled job, or a rare request with many queries, uses the same relational primary as client requests.",
-    source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 3: transaction processing or analytics.",
-  },
-  (node, { design }) => {
+/** A scheduled job, or a rare request with many queries, uses the same relational primary as client requests. */
+export const batchOnPrimary = hazardRule({
+  id: "structure.batch-on-primary",
+  supersedes: ["structure.calls-in-turn"],
+  source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 3: transaction processing or analytics.",
+  check(node, { design }) {
     if (node.kind !== "relational-database") return null;
     const total = sumBy(node.visits, ({ journey }) => journey.offeredPerSecond);
     // Conventions: a batch job runs at most once a second. A report is under 2% of requests, with at least 5 queries.
@@ -218,8 +197,8 @@ const batchOnPrimary = hazardRule(
     if (job === undefined || requestsPerSecond === 0) return null;
     return {
       ...(jobs.some(isReport) && { minSeverity: "medium" }),
-      nodes: [job.id],
-      edges: calls.filter(({ from }) => from === job).map(({ id }) => id),
+      nodes: [job],
+      edges: calls.filter(({ from }) => from === job),
       title: `${job.name} competes with live traffic for ${node.name}`,
       evidence: { requestsPerSecond },
       impact: `The analysis counts its queries as ordinary ones. If it scans or locks whole tables, it slows down the other ${formatRateOf(requestsPerSecond)} on the primary.`,
@@ -228,12 +207,4 @@ const batchOnPrimary = hazardRule(
       prevention: "Read from a replica or a snapshot, and write in small batches with a statement timeout.",
     };
   },
-);
-
-export const hiddenLimitRules: readonly StructuralRule[] = [
-  unknownQuota,
-  coldFallback,
-  coldOrigin,
-  keySkew,
-  batchOnPrimary,
-];
+});

@@ -1,6 +1,11 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { limitsDelivery } from "#src/core/compile/link/rate-limits.ts";
-import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import {
+  fails,
+  failsConstantly,
+  minutesAboveLoad,
+  minutesPerAverageYear,
+} from "#src/core/component-api/rules/failure-impact.ts";
 import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
@@ -8,7 +13,7 @@ import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { describePeakBacklog } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -20,6 +25,7 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 import { capacityRemedy } from "./capacity-remedy.ts";
 
 /**
@@ -68,7 +74,7 @@ function hitsRateLimitFirst({ rateLimit, offeredUtilization }: NodeReport): bool
 
 /** Whether the node is a proxy without a bounded queue, whose rejections therefore come from ejecting every target. */
 function rejectsByEjection({ compiled }: PreparedAnalysis, report: NodeReport): boolean {
-  const { expectations, serving } = compiled.resolved.nodes[compiled.model.nodeIds.indexOf(report.id)] ?? {};
+  const { expectations, serving } = compiled.resolved.nodeById.get(report.id) ?? {};
   const { ejection = null, maxConnections = null } = expectations?.upstream ?? {};
   const hasOtherCause =
     maxConnections !== null || serving?.queueLimit != null || isMostlyRateLimited(report) || isMostlyAbandoned(report);
@@ -77,7 +83,7 @@ function rejectsByEjection({ compiled }: PreparedAnalysis, report: NodeReport): 
 
 /** Whether the node is a pooler whose utilization is that of its server pool, which has its own rule. */
 function isLimitedByServerPool({ compiled }: PreparedAnalysis, report: NodeReport): boolean {
-  const pooling = compiled.resolved.nodes[compiled.model.nodeIds.indexOf(report.id)]?.expectations.pooling;
+  const pooling = compiled.resolved.nodeById.get(report.id)?.expectations.pooling;
   return pooling !== undefined && report.unclippedUtilization <= utilizationTarget;
 }
 
@@ -90,60 +96,50 @@ const scalingBlockerOf = (design: DesignFacts, node: NodeReport): string | undef
  * scaling out.
  */
 function hasLongQueue(design: DesignFacts, { id }: NodeReport): boolean {
-  const limit = design.nodes.find((component) => component.id === id)?.settings["queueLimit"];
+  const limit = itemById(design.nodes, id)?.settings["queueLimit"];
   return typeof limit === "number" && limit >= 30;
 }
 
-/** Maps each node ID to the names of the callers that are saturated because they block on it. */
-function blockedCallersByNode(
-  { nodes }: AnalysisReport,
-  nameOf: (id: string) => string,
-): ReadonlyMap<string, readonly string[]> {
-  const blockedCallers = new Map<string, string[]>();
-  for (const { id, waitsFor, saturated: isSaturated } of nodes) {
-    if (!isSaturated || waitsFor === null) continue;
-    appendTo(blockedCallers, waitsFor, nameOf(id));
-  }
-  return blockedCallers;
-}
+/** Groups the saturated nodes by the node that they block on. */
+const blockedCallersOf = ({ nodes }: AnalysisReport) =>
+  groupBy(
+    nodes.filter((node) => node.saturated),
+    (node) => node.waitsFor,
+  );
 
-const saturated: StructuralRule = {
+/** A component, or a caller that blocks on it, reaches 100% utilization at the current load. */
+export const saturated: StructuralRule = {
   id: "structure.saturated",
-  title: "Overloaded component",
   waitsForReview: false,
-  firesWhen: "A component, or a caller that blocks on it, reaches 100% utilization at the current load.",
   source: "Kleinrock 1975, Queueing Systems I: without spare capacity a queue has no steady state.",
   check: (context) => {
     const { design, report, nameOf } = context;
-    const blockedCallers = blockedCallersByNode(report, nameOf);
+    const blockedCallers = blockedCallersOf(report);
     return report.nodes.flatMap((node) => {
-      const others = blockedCallers.get(node.id);
-      if (node.saturatedBy?.resource === "servers") {
-        return [
-          node.waitsFor === null ? overloadFinding(context, node, nameOf(node.id)) : blockedFinding(node, nameOf),
-        ];
-      }
-      if (others !== undefined) return [blockingFinding(context, node, nameOf(node.id), others)];
-      if (isLimitedByTimeouts(design, node)) return [timeoutFinding(context, node, nameOf(node.id))];
-      return isHiddenOverload(node) ? [overloadFinding(context, node, nameOf(node.id))] : [];
+      if (node.saturatedBy?.resource === "servers")
+        return node.waitsFor === null ? overloadFinding(context, node) : blockedFinding(node, node.waitsFor, nameOf);
+      const callers = blockedCallers.get(node.id)?.map(({ id }) => nameOf(id));
+      if (callers !== undefined || isLimitedByTimeouts(design, node)) return demandFinding(context, node, callers);
+      return isHiddenOverload(node) ? overloadFinding(context, node) : [];
     });
   },
 };
 
-function overloadFinding(context: StructureContext, node: NodeReport, name: string): StructuralFinding {
+function overloadFinding(context: StructureContext, node: NodeReport): StructuralFinding {
+  const name = context.nameOf(node.id);
   const { overloadMs = 0, drainMs = null, cycleMs = 1 } = node.peakBacklog ?? {};
   const backloggedFraction = drainMs === null ? 1 : (overloadMs + drainMs) / cycleMs;
   return {
-    nodes: [node.id],
+    nodes: [node],
     // While there's a backlog, every response is too late and counts as failed.
-    budgetImpact: { lost: 1, minutesPerYear: backloggedFraction * minutesPerAverageYear },
+    budgetImpact: fails(backloggedFraction * minutesPerAverageYear),
     title: `${name} is ${isOverflowing(node) || isHeldBack(node) ? "overloaded" : "saturated"}${drainMs === null ? "" : " during peaks"}`,
     evidence: {
       arrivalsPerSecond: node.arrivalsPerSecond,
       capacityPerSecond: node.capacityPerSecond,
       backlogGrowthPerSecond: node.backlogGrowthPerSecond,
     },
-    impact: describeOverload(node, limitsDelivery(context.analysis.compiled.resolved.nodeById.get(node.id))),
+    impact: describeOverload(node, limitsDelivery(context.resolved.nodeById.get(node.id))),
     detection: `${name} is always busy, and its queue is growing${node.saturated ? "" : " once the upstream bottleneck is fixed"}.`,
     response: `Shed load upstream${scalingBlockerOf(context.design, node) === undefined ? " or add instances" : ""}.`,
     ...capacityRemedy(context, node),
@@ -172,20 +168,19 @@ function describeBacklogGrowth(node: NodeReport): string {
   return perHour > 0 ? ` Its backlog grows by ${formatCount(perHour)} messages/hour.` : "";
 }
 
-/** Reports a node that blocks its callers. Its own queue stays short because the excess requests queue upstream. */
-function blockingFinding(
-  context: StructureContext,
-  node: NodeReport,
-  name: string,
-  others: readonly string[],
-): StructuralFinding {
+/** Reports an overloaded node whose own queue stays short, because its `callers` block on it or else time out. */
+function demandFinding(context: StructureContext, node: NodeReport, callers?: readonly string[]): StructuralFinding {
+  const name = context.nameOf(node.id);
+  const effect = callers
+    ? `${formatNameList(callers)} ${callers.length === 1 ? "blocks" : "block"} on it, so requests queue there${node.peakBacklog === undefined ? " without bound." : `. ${describePeakBacklog(node)}`}`
+    : `Requests queue for ${formatDurationMs(node.waitMs.mean)}, and only caller timeouts limit the queue.`;
   return {
-    nodes: [node.id],
-    budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
+    nodes: [node],
+    budgetImpact: callers ? failsConstantly() : { ...failsConstantly(1 - 1 / node.unclippedUtilization), degraded: 1 },
     title: `${name} is overloaded`,
     evidence: { askedUtilization: node.demandUtilization, capacityPerSecond: node.capacityPerSecond },
-    impact: `Demand is ${formatUtilization(node.demandUtilization)} of its capacity. ${formatNameList(others)} ${others.length === 1 ? "blocks" : "block"} on it, so requests queue there${node.peakBacklog === undefined ? " without bound." : `. ${describePeakBacklog(node)}`}`,
-    detection: `${name} is almost always busy, and all of its callers' threads are busy.`,
+    impact: `Demand is ${formatUtilization(node.demandUtilization)} of its capacity. ${effect}`,
+    detection: `${name} is almost always busy, and ${callers ? "all of its callers' threads are busy" : "calls to it time out"}.`,
     response: "Shed load upstream, or reduce the work on this component.",
     ...capacityRemedy(context, node),
   };
@@ -199,25 +194,11 @@ function isLimitedByTimeouts(design: DesignFacts, node: NodeReport): boolean {
   );
 }
 
-function timeoutFinding(context: StructureContext, node: NodeReport, name: string): StructuralFinding {
+/** Reports no downtime, because the finding for the downstream bottleneck already counts it. */
+function blockedFinding(node: NodeReport, waitsFor: string, nameOf: (id: string) => string): StructuralFinding {
+  const [name, bottleneck] = [nameOf(node.id), nameOf(waitsFor)];
   return {
-    nodes: [node.id],
-    budgetImpact: { lost: 1 - 1 / node.unclippedUtilization, degraded: 1, minutesPerYear: minutesPerAverageYear },
-    title: `${name} is overloaded`,
-    evidence: { askedUtilization: node.demandUtilization, capacityPerSecond: node.capacityPerSecond },
-    impact: `Demand is ${formatUtilization(node.demandUtilization)} of its capacity. Requests queue for ${formatDurationMs(node.waitMs.mean)}, and only caller timeouts limit the queue.`,
-    detection: `${name} is almost always busy, and calls to it time out.`,
-    response: "Shed load upstream, or reduce the work on this component.",
-    ...capacityRemedy(context, node),
-  };
-}
-
-function blockedFinding(node: NodeReport, nameOf: (id: string) => string): StructuralFinding {
-  const [name, bottleneck] = [nameOf(node.id), nameOf(node.waitsFor ?? "")];
-  return {
-    nodes: [node.id, ...(node.waitsFor === null ? [] : [node.waitsFor])],
-    // Report no downtime, because the finding for the downstream bottleneck already counts it.
-    budgetImpact: { minutesPerYear: 0 },
+    nodes: [node, waitsFor],
     title: `${name} is saturated because it blocks on ${bottleneck}`,
     evidence: { arrivalsPerSecond: node.arrivalsPerSecond, backlogGrowthPerSecond: node.backlogGrowthPerSecond },
     impact: `Its threads block on ${bottleneck}, so adding threads won't help.${describeBacklogGrowth(node)}`,
@@ -233,26 +214,25 @@ function describeAbsorbedPeak(node: NodeReport): string {
   return ` That happens only if the peak lasts until the queue is full. ${describePeakBacklog(node)}`;
 }
 
-const rejects: StructuralRule = {
+/** More than 0.1% of requests are rejected or abandoned in the queue. */
+export const rejects: StructuralRule = {
   id: "node.rejects",
-  title: "Rejected requests",
   waitsForReview: false,
-  firesWhen: "More than 0.1% of requests are rejected or abandoned in the queue.",
   source: "Kleinrock 1975, Queueing Systems I: loss in a finite queue.",
   check: (context) => {
     const { analysis, design, report, nameOf } = context;
     const { down, errorRatio } = analysis.compiled.state;
     // Ignore failures that the scenario injects.
-    const fails = (id: string): boolean => down.has(id) || errorRatio.has(id);
+    const isInjected = (id: string): boolean => down.has(id) || errorRatio.has(id);
     return report.nodes
       .map((node) => withoutIntendedRejections(design, node))
-      .filter((node) => rejectsNoticeably(node) && !fails(node.id) && !rejectsByEjection(analysis, node))
+      .filter((node) => rejectsNoticeably(node) && !isInjected(node.id) && !rejectsByEjection(analysis, node))
       .map((node) => {
         const fraction = node.rejectedPerSecond / node.arrivalsPerSecond;
         const { prevention, fix } = capacityRemedy(context, node);
         return {
-          nodes: [node.id],
-          budgetImpact: { lost: fraction, minutesPerYear: minutesPerAverageYear },
+          nodes: [node],
+          budgetImpact: failsConstantly(fraction),
           title: `${nameOf(node.id)} rejects requests`,
           evidence: {
             rejectedPerSecond: node.rejectedPerSecond,
@@ -277,11 +257,9 @@ const rejects: StructuralRule = {
   },
 };
 
-const highUtilization: StructuralRule = {
+/** Utilization is between 70% and 100%. */
+export const highUtilization: StructuralRule = {
   id: "node.above-safe-line",
-  title: "High utilization",
-  waitsForReview: true,
-  firesWhen: "Utilization is between 70% and 100%.",
   source: "Kleinrock 1975, Queueing Systems I: queueing delay grows as 1 / (1 − ρ).",
   check: (context) => {
     const { analysis, design, report, nameOf } = context;
@@ -291,11 +269,11 @@ const highUtilization: StructuralRule = {
           isAboveUtilizationTarget(design, node) &&
           !isLimitedByServerPool(analysis, node) &&
           !hitsRateLimitFirst(node) &&
-          !blockedCallersByNode(report, nameOf).has(node.id),
+          !blockedCallersOf(report).has(node.id),
       )
       .map((node) => ({
-        nodes: [node.id],
-        budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(node.headroom ?? Number.POSITIVE_INFINITY) },
+        nodes: [node],
+        budgetImpact: fails(minutesAboveLoad(node.headroom ?? Number.POSITIVE_INFINITY)),
         title: `${nameOf(node.id)} is above the utilization target`,
         evidence: {
           utilization: node.demandUtilization,
@@ -311,32 +289,26 @@ const highUtilization: StructuralRule = {
   },
 };
 
-const nearRateLimit: StructuralRule = {
+/** Traffic exceeds 70% of a rate limit. */
+export const nearRateLimit = nodeRule({
   id: "node.near-rate-limit",
-  title: "Traffic near a rate limit",
-  waitsForReview: true,
-  firesWhen: "Traffic exceeds 70% of a rate limit.",
   source: "Nygard 2018, Release It!: service limits are a form of capacity.",
-  check: ({ design, report, nameOf }) =>
-    report.nodes
-      .filter((node) => isAboveUtilizationTarget(design, node) && hitsRateLimitFirst(node))
-      .map((node) => ({
-        nodes: [node.id],
-        budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(node.headroom ?? Number.POSITIVE_INFINITY) },
-        title: `${nameOf(node.id)} is near its rate limit`,
-        evidence: {
-          askedPerSecond: node.rateLimit?.askedPerSecond ?? null,
-          limitPerSecond: node.rateLimit?.ratePerSecond ?? null,
-          utilization: node.demandUtilization,
-          headroom: node.headroom,
-        },
-        impact: `It receives ${formatRateOf(node.demandPerSecond)} and allows ${formatRateOf(node.rateLimit?.ratePerSecond ?? null)}. Above ${formatLimit(node.headroom)} the current load, it rejects requests.`,
-        detection: `Traffic to ${nameOf(node.id)} exceeds ${formatPercent(utilizationTarget)} of the limit for five minutes.`,
-        response: "Throttle the callers, or request a higher limit.",
-        prevention: "Cache responses or batch calls, and negotiate a limit with headroom for peak load.",
-        ...itemById(design.nodes, node.id)?.quotaRemedy,
-      })),
-};
+  check({ name, metrics, quotaRemedy }, { design }) {
+    const { rateLimit, headroom, demandUtilization, demandPerSecond } = metrics;
+    if (rateLimit === null || !hitsRateLimitFirst(metrics) || !isAboveUtilizationTarget(design, metrics)) return null;
+    const { askedPerSecond, ratePerSecond: limitPerSecond } = rateLimit;
+    return {
+      budgetImpact: fails(minutesAboveLoad(headroom ?? Number.POSITIVE_INFINITY)),
+      title: `${name} is near its rate limit`,
+      evidence: { askedPerSecond, limitPerSecond, utilization: demandUtilization, headroom },
+      impact: `It receives ${formatRateOf(demandPerSecond)} and allows ${formatRateOf(limitPerSecond)}. Above ${formatLimit(headroom)} the current load, it rejects requests.`,
+      detection: `Traffic to ${name} exceeds ${formatPercent(utilizationTarget)} of the limit for five minutes.`,
+      response: "Throttle the callers, or request a higher limit.",
+      prevention: "Cache responses or batch calls, and negotiate a limit with headroom for peak load.",
+      ...quotaRemedy,
+    };
+  },
+});
 
 function isAboveUtilizationTarget(design: DesignFacts, node: NodeReport): boolean {
   return (
@@ -348,5 +320,3 @@ function isAboveUtilizationTarget(design: DesignFacts, node: NodeReport): boolea
     !rejectsNoticeably(withoutIntendedRejections(design, node))
   );
 }
-
-export const loadRules: readonly StructuralRule[] = [saturated, rejects, highUtilization, nearRateLimit];

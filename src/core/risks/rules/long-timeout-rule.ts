@@ -1,10 +1,10 @@
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { maxCallDurationMs, suggestedTimeoutMs, timeoutFix } from "#src/core/component-api/rules/fixes.ts";
-import { latencySloMsOf } from "#src/core/component-api/rules/node-queries.ts";
+import { isBlocking, latencySloMsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 
 /** Users abandon a request after this long. */
@@ -12,46 +12,42 @@ const userPatienceMs = 10_000;
 /** By convention, a timeout is excessive at this multiple of what normal responses need. */
 const excessiveTimeoutFactor = 10;
 
-export const longTimeoutRule: StructuralRule = {
+/**
+ * A user-facing call has no circuit breaker, and its timeout is at least 10 s and 10× what normal responses need.
+ * Retries or a third party's timeout also count from twice the latency SLO.
+ */
+export const longTimeoutRule = nodeRule({
   id: "structure.long-timeout",
-  title: "Excessive timeout",
-  waitsForReview: true,
-  firesWhen:
-    "A user-facing call has no circuit breaker, and its timeout is at least 10 s and 10× what normal responses need. Retries or a third party's timeout also count from twice the latency SLO.",
   source:
     "Nygard 2018, Release It!, ch. 5: timeouts; Nielsen 1993, Usability Engineering: response time limits (citation not verified).",
-  check: ({ design }) =>
-    design.nodes
-      // Other rules cover services with blocking I/O.
-      .filter(({ role, settings }) => role === "server" && settings["holdsWorkerWhileWaiting"] !== true)
-      .flatMap((node): readonly StructuralFinding[] => {
-        const calls = node.callees
-          .filter((each) => (node.kind !== "task-scheduler" && isTooLong(each)) || exceededSloMs(each) !== null)
-          .sort(descending(openCallsOf));
-        const [call] = calls;
-        if (call === undefined || !requestPathOf(design).has(node)) return [];
-        const { to, timeoutMs } = call;
-        const [suggestedMs, sloMs] = [suggestedTimeoutMs(call), exceededSloMs(call)];
-        return [
-          {
-            nodes: [node.id, to.id],
-            edges: calls.map(({ id }) => id),
-            at: [node.id],
-            budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
-            title: `${node.name} waits up to ${formatDurationMs(maxCallDurationMs(call))} for ${to.name}, ${sloMs === null ? "longer than users will" : `but the latency SLO is ${formatDurationMs(sloMs)}`}`,
-            minSeverity: "medium",
-            // Users expect analytics to be slow.
-            maxSeverity: sloMs === null && to.kind === "data-warehouse" ? "low" : "medium",
-            evidence: { timeoutMs, fittingTimeoutMs: suggestedMs, callsWaiting: openCallsOf(call) },
-            impact: `If ${to.name} hangs, ${formatCount(Math.ceil(openCallsOf(call)))} calls stay open, each using memory and a connection. ${call.retries > 0 ? `Each makes ${call.retries + 1} attempts. ` : ""}Its normal p99 latency is ${formatDurationMs(to.metrics.residenceMs.p99)}${to.callees.length > 0 && to.settings["holdsWorkerWhileWaiting"] !== true ? ", without its own calls" : ""}.`,
-            detection: `Calls to ${to.name} take longer than ${formatDurationMs(suggestedMs ?? timeoutMs)}.`,
-            response: `Stop calling ${to.name} until it recovers.`,
-            prevention: "Fit all attempts within one deadline and add a circuit breaker, or make the call async.",
-            ...timeoutFix(calls.filter(isTooLong)),
-          },
-        ];
-      }),
-};
+  // Other rules cover services with blocking I/O.
+  appliesTo: (node) => node.role === "server" && !isBlocking(node),
+  check(node, { design }) {
+    const calls = node.callees
+      .filter((each) => (node.kind !== "task-scheduler" && isTooLong(each)) || exceededSloMs(each) !== null)
+      .sort(descending(openCallsOf));
+    const [call] = calls;
+    if (call === undefined || !requestPathOf(design).has(node)) return null;
+    const { to, timeoutMs } = call;
+    const [suggestedMs, sloMs] = [suggestedTimeoutMs(call), exceededSloMs(call)];
+    return {
+      nodes: [to],
+      edges: calls,
+      at: [node],
+      budgetImpact: degrades(hangMinutesPerYear),
+      title: `${node.name} waits up to ${formatDurationMs(maxCallDurationMs(call))} for ${to.name}, ${sloMs === null ? "longer than users will" : `but the latency SLO is ${formatDurationMs(sloMs)}`}`,
+      minSeverity: "medium",
+      // Users expect analytics to be slow.
+      maxSeverity: sloMs === null && to.kind === "data-warehouse" ? "low" : "medium",
+      evidence: { timeoutMs, fittingTimeoutMs: suggestedMs, callsWaiting: openCallsOf(call) },
+      impact: `If ${to.name} hangs, ${formatCount(Math.ceil(openCallsOf(call)))} calls stay open, each using memory and a connection. ${call.retries > 0 ? `Each makes ${call.retries + 1} attempts. ` : ""}Its normal p99 latency is ${formatDurationMs(to.metrics.residenceMs.p99)}${to.callees.length > 0 && !isBlocking(to) ? ", without its own calls" : ""}.`,
+      detection: `Calls to ${to.name} take longer than ${formatDurationMs(suggestedMs ?? timeoutMs)}.`,
+      response: `Stop calling ${to.name} until it recovers.`,
+      prevention: "Fit all attempts within one deadline and add a circuit breaker, or make the call async.",
+      ...timeoutFix(calls.filter(isTooLong)),
+    };
+  },
+});
 
 /** Returns the number of open calls while the callee hangs (Little's law). */
 const openCallsOf = (call: CallFacts): number =>

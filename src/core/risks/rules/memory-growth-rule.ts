@@ -1,4 +1,5 @@
-import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { assumedRecordBytes, dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -11,14 +12,11 @@ import type { StructuralFinding, StructuralRule } from "../evaluation/structural
 import { cacheOnlyWritesPerSecond } from "./ephemeral-data-rule.ts";
 import { memoryFix } from "./memory-fixes.ts";
 
+/** Within the planning horizon, a database's working set or the data that only a cache stores exceeds its memory. */
 export const memoryGrowthRule: StructuralRule = {
   id: "structure.data-outgrows-memory",
-  title: "Data outgrows memory",
-  waitsForReview: true,
-  firesWhen:
-    "Within the planning horizon, a database's working set or the data that only a cache stores exceeds its memory.",
   source: "Denning 1968, The Working Set Model for Program Behavior (CACM).",
-  check({ design, analysis }) {
+  check({ design, resolved }) {
     const reported = new Set<string>();
     return design.nodes.flatMap((node): readonly StructuralFinding[] => {
       const use = node.kind === "cache" ? cacheMemoryUse(node, design) : storeMemoryUse(node, design);
@@ -31,9 +29,9 @@ export const memoryGrowthRule: StructuralRule = {
       const { id, name } = node;
       const neededBytes = residentShare * Math.max(growth.storedBytes, storedAfter(growth, horizonDays));
       const setBytes = numericSetting(node, "memoryBytes") ?? memoryBytes;
-      const resolved = analysis.compiled.resolved.nodeById.get(id);
+      const store = resolved.nodeById.get(id);
       // Leave 20% free at the horizon.
-      const fix = resolved && memoryFix(resolved, name, (setBytes * neededBytes) / memoryBytes / 0.8);
+      const fix = store && memoryFix(store, name, (setBytes * neededBytes) / memoryBytes / 0.8);
       const data = residentShare === 1 ? "Its data" : `Its working set (${formatPercent(residentShare)} of the data)`;
       const size = `${formatBytes(memoryBytes)} of memory`;
       // Writes may be updates. A record size shows that the user means to model growth.
@@ -44,7 +42,7 @@ export const memoryGrowthRule: StructuralRule = {
         {
           nodes: [id],
           // Assumes one outage, which lasts until an operator adds memory.
-          budgetImpact: { lost: 1, minutesPerYear: (minutesToShedLoad * 365) / Math.max(365, horizonDays) },
+          budgetImpact: fails((minutesToShedLoad * 365) / Math.max(365, horizonDays)),
           ...((isAssumed || isHotDataAssumed) && { maxSeverity: "low" }),
           title: `${name} outgrows its memory${isAssumed ? " if every write adds data" : ""}`,
           evidence: {
@@ -54,7 +52,7 @@ export const memoryGrowthRule: StructuralRule = {
             ...(Number.isFinite(neededBytes) && { memoryNeededBytes: neededBytes }),
           },
           impact: `${data} ${daysToFull === 0 ? `already exceeds ${size}` : `grows by ${formatBytes(growthPerDayBytes)} per day and fills ${size} in ${formatRoughDuration(daysToFull * 86_400)}`}. ${outcome}${assumption}`,
-          detection: `Memory use in ${name} above ${formatPercent(0.8)}, evictions, or rising disk reads.`,
+          detection: `Memory use in ${name} above 80%, evictions, or rising disk reads.`,
           response: "Add memory, or delete old data. Adding a shard under load is slow, because it must copy data.",
           prevention:
             node.kind === "cache"
@@ -89,7 +87,7 @@ function cacheMemoryUse(node: NodeFacts, design: DesignFacts): MemoryUse | null 
   const isMemorySet = Object.hasOwn(userSettings(node.definition), "memoryBytes");
   if (ttlMs !== null && !isMemorySet) return null;
   const objectBytes = numericSetting(node, "objectBytes") ?? assumedRecordBytes;
-  const replicas = Math.min(numericSetting(node, "copies") ?? 1, node.metrics.instances ?? 1);
+  const replicas = Math.min(numericSetting(node, "copies") ?? 1, instancesOf(node));
   return {
     growth: {
       storedBytes: 0,
@@ -119,7 +117,7 @@ function storeMemoryUse(node: NodeFacts, { requirements }: DesignFacts): MemoryU
       growthPerYear: requirements.growthPerYear ?? 0,
       retentionDays,
     },
-    memoryBytes: instanceBytes * (node.metrics.instances ?? 1),
+    memoryBytes: instanceBytes * instancesOf(node),
     residentShare: isInMemory ? 1 : (requirements.hotDataShare ?? defaultRequirements.hotDataShare),
     outcome: isInMemory
       ? "A full in-memory store rejects writes."

@@ -1,18 +1,16 @@
 import { isPooler } from "#src/core/component-api/rules/connection-pools.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
 
+/** All monitoring is self-hosted and needs a coordinator, data store, zone, or region that user requests also need. */
 export const monitoringRule: StructuralRule = {
   id: "structure.monitoring-shares-failure",
-  title: "Monitoring fails with what it watches",
-  waitsForReview: true,
-  firesWhen:
-    "All monitoring is self-hosted and needs a coordinator, data store, zone, or region that user requests also need.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems.",
   check({ design }) {
     const monitors = design.nodes.filter(isMonitor);
@@ -25,8 +23,8 @@ export const monitoringRule: StructuralRule = {
       return [
         {
           nodes: dependency === null ? [monitor.id] : [monitor.id, id],
-          at: [monitor.id],
-          budgetImpact: { journeys, lost: 1, minutesPerYear: hangMinutesPerYear },
+          at: [monitor],
+          budgetImpact: fails(hangMinutesPerYear, journeys),
           title: `${monitor.name} can't alert on an outage of ${name}`,
           evidence: { sharedDependency: name, trafficShare: share, affectedPerSecond: perSecond },
           impact: `${monitor.name} ${dependency === null ? "runs in" : "depends on"} ${name}, like the components that serve user requests. One outage takes down both, so no alert fires and responders have no metrics.`,
@@ -57,20 +55,11 @@ function isWatchedFromOutside({ metrics, callees }: NodeFacts): boolean {
   );
 }
 
-/** Groups connected monitors, such as a collector and its dashboard. One can't stand in for the other. */
+/** Returns each monitor with those connected to it, such as a collector and its dashboard. One can't stand in for the other. */
 function stacksOf(monitors: readonly NodeFacts[]): readonly ReadonlySet<NodeFacts>[] {
-  const remaining = new Set(monitors);
-  const stacks: Set<NodeFacts>[] = [];
-  for (const start of remaining) {
-    const stack = new Set([start]);
-    for (const monitor of stack) {
-      remaining.delete(monitor);
-      for (const { from, to } of [...monitor.callers, ...monitor.callees])
-        if (isMonitor(from) && isMonitor(to)) stack.add(from).add(to);
-    }
-    stacks.push(stack);
-  }
-  return stacks;
+  const neighbors = ({ callers, callees }: NodeFacts) =>
+    [...callers, ...callees].flatMap(({ from, to }) => [from, to]).filter(isMonitor);
+  return monitors.map((monitor) => reachableFrom([monitor], neighbors));
 }
 
 function causesOf(stack: ReadonlySet<NodeFacts>): ReadonlyMap<string, Cause> {

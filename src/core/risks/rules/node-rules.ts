@@ -1,8 +1,11 @@
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
-import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { optimalConcurrency, relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
-import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { formatCount, formatMultiple } from "#src/core/util/format.ts";
+import { required } from "#src/core/util/required.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** Lower concurrency is recommended only if it raises capacity by at least this factor. */
@@ -12,11 +15,8 @@ const minCapacityGain = 1.01;
  * Reports components whose concurrency is so high that it reduces throughput. Once saturated, they stay saturated even
  * at a load that they handled before.
  */
-const retrograde: StructuralRule = {
+export const retrograde: StructuralRule = {
   id: "node.retrograde",
-  title: "Excess concurrency reduces throughput",
-  waitsForReview: true,
-  firesWhen: "An instance's concurrency is higher than the value that maximizes its throughput.",
   source: "Gunther 1993: universal scalability law.",
   check: ({ analysis: { compiled }, report, nameOf }) =>
     compiled.model.stations.flatMap((station) => {
@@ -26,8 +26,9 @@ const retrograde: StructuralRule = {
       const peakConcurrency = optimalConcurrency(scalability);
       if (servers <= peakConcurrency) return [];
       const candidates = [Math.max(1, Math.floor(peakConcurrency)), Math.ceil(peakConcurrency)];
-      const best = candidates.reduce((found, next) =>
-        relativeCapacity(scalability, next) > relativeCapacity(scalability, found) ? next : found,
+      const best = required(
+        maxBy(candidates, (count) => relativeCapacity(scalability, count)),
+        "best concurrency",
       );
       const gain = relativeCapacity(scalability, best) / relativeCapacity(scalability, servers);
       if (gain < minCapacityGain) return [];
@@ -35,20 +36,14 @@ const retrograde: StructuralRule = {
       return [
         {
           nodes: [id],
-          budgetImpact: {
-            lost: 1,
-            minutesPerYear: minutesAboveLoad(report.nodes[station.node]?.headroom ?? Number.POSITIVE_INFINITY),
-          },
+          budgetImpact: fails(minutesAboveLoad(report.nodes[station.node]?.headroom ?? Number.POSITIVE_INFINITY)),
           title: `${name} would have higher throughput with a concurrency of ${formatCount(best)}`,
           evidence: { concurrency: servers, bestConcurrency: best, capacityGain: gain },
           impact: `Because of contention, a concurrency of ${formatCount(best)} per instance gives ${formatMultiple(gain)} the throughput of ${formatCount(servers)}. Once saturated, it stays saturated at loads that it handled before.`,
-          detection: `The throughput of ${name} falls as its utilization approaches ${formatPercent(1)}.`,
+          detection: `The throughput of ${name} falls as its utilization approaches 100%.`,
           response: "Throttle requests until fewer threads are busy.",
           prevention: `Limit concurrency to ${formatCount(best)} per instance, and add instances instead.`,
-          fix: {
-            title: `Set concurrency to ${formatCount(best)}`,
-            edit: { nodeSettings: { [id]: { concurrency: best } } },
-          },
+          fix: nodeFix(`Set concurrency to ${formatCount(best)}`, id, { concurrency: best }),
         },
       ];
     }),
@@ -58,11 +53,8 @@ const retrograde: StructuralRule = {
  * Reports components that no journey visits, since they only add cost and clutter. Skips designs that have no traffic
  * yet.
  */
-const unusedNode: StructuralRule = {
+export const unusedNode: StructuralRule = {
   id: "structure.unneeded-part",
-  title: "Unused component",
-  waitsForReview: true,
-  firesWhen: "No journey with traffic reaches the component at any load.",
   source: "Definition.",
   check: ({ analysis: { compiled, loadIndependent }, nameOf }) => {
     const { resolved, model } = compiled;
@@ -74,13 +66,11 @@ const unusedNode: StructuralRule = {
       .filter(({ index, kind }) => !(kind.isContainer || kind.role === "source" || visited.has(index)))
       .filter(({ node }) => !compiled.state.down.has(node.id))
       .map(({ node }) => ({
-        nodes: [node.id],
-        budgetImpact: { minutesPerYear: 0 },
+        nodes: [node],
         title: `${nameOf(node.id)} receives no requests`,
         evidence: { arrivalsPerSecond: 0, journeys: model.journeys.length },
         impact: "Removing it wouldn't change how the design performs or fails.",
         detection: "Its request rate is zero.",
-        response: "No immediate action is needed.",
         prevention: "Connect it, add a journey that uses it, or remove it.",
       }));
   },
@@ -95,5 +85,3 @@ function isIdleOnPurpose({ edge, mode, condition, conditionInferred }: ResolvedE
   if (edge.guessed === undefined) return false;
   return condition === "fallback" || conditionInferred || isGuessed(edge, "condition") || isGuessed(edge, "calls");
 }
-
-export const nodeRules: readonly StructuralRule[] = [retrograde, unusedNode];

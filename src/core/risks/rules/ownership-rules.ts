@@ -1,12 +1,19 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
-import { expectedDowntimeMinutes, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import {
+  degrades,
+  expectedDowntimeMinutes,
+  fails,
+  hangMinutesPerYear,
+} from "#src/core/component-api/rules/failure-impact.ts";
 import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import { groupBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { required } from "#src/core/util/required.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 const databaseKinds: ReadonlySet<string> = new Set([
   "relational-database",
@@ -54,40 +61,35 @@ function serviceKeyOf(node: NodeFacts): string {
     : JSON.stringify([outermost, node.visits.map(({ journey }) => journey.id).sort()]);
 }
 
-const sharedDatabase: StructuralRule = {
+/** Two different services write to the same database. */
+export const sharedDatabase = nodeRule({
   id: "structure.shared-database",
-  title: "Shared database",
-  waitsForReview: true,
-  firesWhen: "Two different services write to the same database.",
   source: "Newman 2021, Building Microservices, ch. 2: common coupling (citation not verified).",
-  check: (context) =>
-    context.design.nodes
-      .filter(({ kind }) => databaseKinds.has(kind))
-      .flatMap((node) => {
-        const calls = clientCallsOf(node).filter(
-          (call) =>
-            applicationServers.has(call.from.kind) &&
-            call.callsPerSecond > 0 &&
-            writingJourneysOf(context, call).length > 0,
-        );
-        const services = [...new Map(calls.map(({ from }) => [serviceKeyOf(from), from])).values()];
-        if (services.length < 2) return [];
-        return {
-          nodes: [node.id, ...services.map(({ id }) => id)],
-          at: [node.id],
-          budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
-          maxSeverity: "low",
-          title: `${formatNameList(services.map(({ name }) => name))} share ${node.name}`,
-          evidence: { services: services.length, writesPerSecond: node.writesPerSecond },
-          impact:
-            "Schema changes require coordination between the services, and one service's slow query affects them all.",
-          detection: "One service's deployments are blocked by another's.",
-          response: "Give each service its own database account and connection limit.",
-          prevention:
-            "Let one service own the data and expose an API. If the services always change together, merge them.",
-        };
-      }),
-};
+  appliesTo: ({ kind }) => databaseKinds.has(kind),
+  check(node, context) {
+    const calls = clientCallsOf(node).filter(
+      (call) =>
+        applicationServers.has(call.from.kind) &&
+        call.callsPerSecond > 0 &&
+        writingJourneysOf(context, call).length > 0,
+    );
+    const services = [...new Map(calls.map(({ from }) => [serviceKeyOf(from), from])).values()];
+    if (services.length < 2) return null;
+    return {
+      nodes: services,
+      at: [node],
+      budgetImpact: degrades(hangMinutesPerYear),
+      maxSeverity: "low",
+      title: `${listNames(services)} share ${node.name}`,
+      evidence: { services: services.length, writesPerSecond: node.writesPerSecond },
+      impact:
+        "Schema changes require coordination between the services, and one service's slow query affects them all.",
+      detection: "One service's deployments are blocked by another's.",
+      response: "Give each service its own database account and connection limit.",
+      prevention: "Let one service own the data and expose an API. If the services always change together, merge them.",
+    };
+  },
+});
 
 /** Detects a job queue whose workers use the same database. It contains pending work rather than duplicated data. */
 function jobQueueEvidence(...calls: readonly CallFacts[]): { readonly jobsPerSecond?: number } {
@@ -147,11 +149,10 @@ const isRepairedByRedelivery = ({ first, second }: DualWrite): boolean =>
   [first, second].every(({ to }) => to.kind !== "relational-database");
 
 /** Reports all writers of one pair of destinations as one risk. */
-function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): StructuralFinding {
-  const [{ first, second }] = writes;
+function describeDualWrites(writes: readonly DualWrite[]): StructuralFinding {
+  const { first, second } = required(writes[0], "dual write");
   const names = `${first.to.name} and ${second.to.name}`;
-  const [, ...otherWriters] = writes.map((write) => write.first.from);
-  const writers = formatNameList(writes.map((write) => write.first.from.name));
+  const writers = writes.map((write) => write.first.from);
   const visits = writes.flatMap((write) => write.visits);
   const journeys = unique(visits.map(({ journey }) => journey)).map((journey) => {
     const total = (key: "perSecond" | "share"): number =>
@@ -164,22 +165,21 @@ function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): Struc
   const writesPerSecond = sumBy(journeys, ({ perSecond }) => perSecond);
   const jobs = writes.flatMap(({ jobsPerSecond }) => jobsPerSecond ?? []);
   return {
-    nodes: [first.from, first.to, second.to, ...otherWriters].map(({ id }) => id),
+    nodes: [first.from, first.to, second.to, ...writers],
     // The first writer identifies the risk, so it stays accepted if another writer is added.
-    at: [first.from.id, first.to.id, second.to.id, first.id, second.id],
-    edges: writes.flatMap((write) => [write.first.id, write.second.id]),
-    budgetImpact: {
-      journeys: new Map(journeys.map(({ id, fraction }) => [id, fraction])),
-      degraded: 1,
-      minutesPerYear: expectedDowntimeMinutes(second.to.metrics) + hangMinutesPerYear,
-    },
+    at: [first.from, first.to, second.to, first, second],
+    edges: writes.flatMap((write) => [write.first, write.second]),
+    budgetImpact: degrades(
+      expectedDowntimeMinutes(second.to.metrics) + hangMinutesPerYear,
+      new Map(journeys.map(({ id, fraction }) => [id, fraction])),
+    ),
     maxSeverity: writes.every(isRepairedByRedelivery) ? "low" : "medium",
     title: `${names} can get out of sync`,
     evidence: {
       writesPerSecond,
       ...(jobs.length === writes.length && { jobsPerSecond: sum(jobs) }),
     },
-    impact: `${writers} ${writes.length === 1 ? "writes" : "write"} to both for ${formatNameList(journeys.map(({ name }) => name))} (${formatRateOf(writesPerSecond, "writes")}). If one write fails, the other isn't rolled back, so users see inconsistent data. A retry duplicates the first write.`,
+    impact: `${listNames(writers)} ${writes.length === 1 ? "writes" : "write"} to both for ${listNames(journeys)} (${formatRateOf(writesPerSecond, "writes")}). If one write fails, the other isn't rolled back, so users see inconsistent data. A retry duplicates the first write.`,
     detection: `Alert on failed writes, and reconcile ${names}.`,
     response: "Replay the missing writes.",
     prevention:
@@ -187,32 +187,25 @@ function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): Struc
   };
 }
 
-const dualWrite: StructuralRule = {
+/** A service or worker writes to two databases, indexes, or brokers in one request. */
+export const dualWrite: StructuralRule = {
   id: "structure.dual-write",
-  title: "Dual write",
-  waitsForReview: true,
-  firesWhen: "A service or worker writes to two databases, indexes, or brokers in one request.",
   source:
     "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: keeping systems in sync (citation not verified).",
   check(context) {
-    const byPair = new Map<string, readonly [DualWrite, ...DualWrite[]]>();
-    for (const write of context.design.nodes.flatMap((node) => findDualWrite(context, node) ?? [])) {
-      const pair = JSON.stringify([write.first.to.id, write.second.to.id].sort());
-      const earlier = byPair.get(pair);
-      byPair.set(pair, earlier === undefined ? [write] : [...earlier, write]);
-    }
-    return [...byPair.values()].map(describeDualWrites);
+    const writes = context.design.nodes.flatMap((node) => findDualWrite(context, node) ?? []);
+    return [...groupBy(writes, ({ first, second }) => JSON.stringify([first.to.id, second.to.id].sort())).values()].map(
+      describeDualWrites,
+    );
   },
 };
 
 /** Estimated downtime: one deadlock per year, until the leases expire or are revoked. */
 const deadlockMinutesPerYear = 10;
 
-const lockOrder: StructuralRule = {
+/** Two components call the same two lock services in opposite order. */
+export const lockOrder: StructuralRule = {
   id: "structure.lock-order",
-  title: "Inconsistent lock order",
-  waitsForReview: true,
-  firesWhen: "Two components call the same two lock services in opposite order.",
   source: "Coffman, Elphick, and Shoshani 1971, System Deadlocks: circular wait (citation not verified).",
   check: ({ design }) => {
     const firstCallByLockOrder = new Map<string, CallFacts>();
@@ -235,8 +228,8 @@ const lockOrder: StructuralRule = {
       firstCallByLockOrder.set(JSON.stringify([first.to.id, next.to.id]), first);
       if (other === undefined || other.from === first.from || first.to === next.to) return [];
       return {
-        nodes: [first.from.id, other.from.id, first.to.id, next.to.id],
-        budgetImpact: { lost: 1, minutesPerYear: deadlockMinutesPerYear },
+        nodes: [first.from, other.from, first.to, next.to],
+        budgetImpact: fails(deadlockMinutesPerYear),
         title: `${other.from.name} and ${first.from.name} can deadlock`,
         evidence: { callsPerSecond: first.callsPerSecond + other.callsPerSecond },
         impact: `One acquires ${next.to.name} first, and the other acquires ${first.to.name} first. Each can then block on the other's lock.`,
@@ -247,5 +240,3 @@ const lockOrder: StructuralRule = {
     });
   },
 };
-
-export const ownershipRules: readonly StructuralRule[] = [sharedDatabase, dualWrite, lockOrder];

@@ -1,12 +1,13 @@
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { degrades, downtimeMinutes, fails } from "#src/core/component-api/rules/failure-impact.ts";
 import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
+import { groupOf, isManaged, isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, formatDowntime, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { suggestRecoveryStrategy } from "#src/core/metrics/text/data-text.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
-import { zoneOutageRule } from "./zone-outage-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 const isDataStore = ({ role }: NodeFacts): boolean => role === "store" || role === "replica";
 
@@ -17,51 +18,40 @@ const regionOutageMinutes = 240;
 /** Estimated downtime: one breach every 10 years that takes a day to resolve. */
 const breachMinutesPerYear = 144;
 
-const singleZone: StructuralRule = {
+/** The design spans multiple zones, but a data store and all of its replicas are in one. */
+export const singleZone: StructuralRule = {
   id: "structure.single-zone",
-  title: "Data in a single zone",
-  waitsForReview: true,
-  firesWhen: "The design spans multiple zones, but a data store and all of its replicas are in one.",
   source: "Barroso, Hölzle, and Ranganathan 2018, The Datacenter as a Computer, ch. 7: failure domains.",
-  check: ({ design, report, nameOf }) => {
-    const zones = new Set(design.nodes.flatMap((node) => zoneOf(node) ?? []));
+  check: ({ design }) => {
+    const zones = new Set(design.nodes.flatMap((node) => zoneOf(node)?.id ?? []));
     if (zones.size < 2) return [];
-    const availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
-    return design.nodes
-      .filter((node) => node.role === "store" && node.visits.length > 0)
-      .flatMap((node) => {
-        const replicaNodes = [node, ...node.callees.flatMap(({ mode, to }) => (mode === "replication" ? [to] : []))];
-        const [zone, ...others] = new Set(replicaNodes.map(zoneOf));
-        if (zone === undefined || zone === null || others.length > 0) return [];
-        const zoneAvailability = availabilities.get(zone) ?? 1;
-        return [
-          {
-            nodes: [node.id, zone],
-            budgetImpact: { lost: 1, minutesPerYear: (1 - zoneAvailability) * minutesPerAverageYear },
-            title: `${node.name} runs only in ${nameOf(zone)}`,
-            evidence: { copies: replicaNodes.length, zonesInUse: zones.size, zoneAvailability },
-            impact: `The design spans ${formatQuantity(zones.size, "zone")}, but ${replicaNodes.length > 1 ? `all ${replicaNodes.length} replicas of this data are` : "this data is"} in one. If ${nameOf(zone)} goes down, all requests that need the data fail (${formatDurationMs((1 - zoneAvailability) * minutesPerAverageYear * 60_000, { digits: 2 })} per year).`,
-            detection: `Monitor the overall health of ${nameOf(zone)}.`,
-            response: "Wait for the zone to recover, or restore a backup in another zone.",
-            prevention: "Add a standby or replica in another zone.",
-          },
-        ];
-      });
+    return design.nodes.flatMap((node) => {
+      const zone = zoneOf(node);
+      if (zone === undefined || node.role !== "store" || node.visits.length === 0) return [];
+      const replicas = node.callees.filter(({ mode }) => mode === "replication");
+      if (replicas.some(({ to }) => zoneOf(to)?.id !== zone.id)) return [];
+      const [copies, minutes] = [replicas.length + 1, downtimeMinutes(zone.availability)];
+      return {
+        nodes: [node, zone],
+        budgetImpact: fails(minutes),
+        title: `${node.name} runs only in ${zone.name}`,
+        evidence: { copies, zonesInUse: zones.size, zoneAvailability: zone.availability },
+        impact: `The design spans ${formatQuantity(zones.size, "zone")}, but ${copies > 1 ? `all ${copies} replicas of this data are` : "this data is"} in one. If ${zone.name} goes down, all requests that need the data fail (${formatDowntime(minutes)} per year).`,
+        detection: `Monitor the overall health of ${zone.name}.`,
+        response: "Wait for the zone to recover, or restore a backup in another zone.",
+        prevention: "Add a standby or replica in another zone.",
+      };
+    });
   },
 };
 
-/** Returns the ID of the innermost availability zone that contains the component, or null if there is none. */
-function zoneOf({ groups }: NodeFacts): string | null {
-  return groups.find(({ kind }) => kind === "availability-zone")?.id ?? null;
-}
+const zoneOf = (node: NodeFacts) => groupOf(node, "availability-zone");
 
-const recoveryTarget: StructuralRule = {
+/** The disaster recovery strategy can't meet the RTO or RPO. */
+export const recoveryTarget: StructuralRule = {
   id: "structure.recovery-target",
-  title: "Region outage exceeds the RTO or RPO",
   waitsForReview: false,
-  firesWhen: "The disaster recovery strategy can't meet the RTO or RPO.",
   source: "AWS 2021, Disaster Recovery of Workloads on AWS: recovery times by strategy.",
-  supersedes: ["structure.single-point-of-failure"],
   check: ({ design, report, nameOf }) =>
     report.data.recovery
       .filter(({ meetsTime, meetsLoss }) => meetsTime === false || meetsLoss === false)
@@ -83,11 +73,10 @@ const recoveryTarget: StructuralRule = {
         ];
         return {
           nodes: region === null ? [] : [region],
-          budgetImpact: {
-            journeys: new Map(design.journeys.map(({ id }) => [id, 1])),
-            lost: 1,
-            minutesPerYear: regionOutagesPerYear * (downMs === null ? regionOutageMinutes : downMs.most / 60_000),
-          },
+          budgetImpact: fails(
+            regionOutagesPerYear * (downMs === null ? regionOutageMinutes : downMs.most / 60_000),
+            allRequestsOf(design.journeys),
+          ),
           title: `An outage of ${regionName} exceeds the ${meetsTime === false ? "RTO" : "RPO"}`,
           evidence: {
             strategy,
@@ -104,49 +93,40 @@ const recoveryTarget: StructuralRule = {
       }),
 };
 
-const exposedStore: StructuralRule = {
+/** A data store is in a public network, or clients call it directly. */
+export const exposedStore = nodeRule({
   id: "structure.exposed-data-store",
-  title: "Publicly accessible data store",
-  waitsForReview: true,
-  firesWhen: "A data store is in a public network, or clients call it directly.",
   source: "NIST SP 800-41 rev. 1 (2009), Guidelines on Firewalls and Firewall Policy.",
-  check: (context) =>
-    context.design.nodes
-      // Clients are expected to access object storage directly with presigned URLs.
-      .filter((node) => isDataStore(node) && node.kind !== "object-storage")
-      .flatMap((node) => {
-        const clients = node.callers.filter(({ from }) => from.role === "source").map(({ from }) => from.name);
-        const network = publicNetworkOf(node, context);
-        // Analysts query a warehouse directly, and a managed service authenticates each request.
-        const expectsClients =
-          node.kind === "data-warehouse" ||
-          (node.metrics.availabilityFrom === "service-level" && node.kind !== "relational-database");
-        if ((clients.length === 0 || expectsClients) && network === null) return [];
-        const exposure =
-          network === null
-            ? `it's called directly by ${formatNameList(clients)}`
-            : `it's in a public network (${network.name})`;
-        return [
-          {
-            nodes: [node.id],
-            budgetImpact: { lost: 1, minutesPerYear: breachMinutesPerYear },
-            // The clients may be internal.
-            ...(network === null && { maxSeverity: "medium" as const }),
-            title: `${node.name} is ${network === null ? "directly accessible to clients" : "publicly accessible"}`,
-            evidence: { clientsThatCallIt: clients.length, publicNetwork: network?.name ?? null },
-            impact: `Because ${exposure}, one stolen password or vulnerability exposes all of its data.`,
-            detection: `${node.name} gets connections from unknown IP addresses.`,
-            response: "Block public access, rotate all passwords, and review its access log.",
-            prevention: `Move ${node.name} to a private network, behind a service that authenticates requests.`,
-          },
-        ];
-      }),
-};
+  // Clients are expected to access object storage directly with presigned URLs.
+  appliesTo: (node) => isDataStore(node) && node.kind !== "object-storage",
+  check(node, context) {
+    const clients = node.callers.filter(({ from }) => from.role === "source").map(({ from }) => from.name);
+    const network = publicNetworkOf(node, context);
+    // Analysts query a warehouse directly, and a managed service authenticates each request.
+    const expectsClients = node.kind === "data-warehouse" || (isManaged(node) && node.kind !== "relational-database");
+    if ((clients.length === 0 || expectsClients) && network === null) return null;
+    const exposure =
+      network === null
+        ? `it's called directly by ${formatNameList(clients)}`
+        : `it's in a public network (${network.name})`;
+    return {
+      budgetImpact: fails(breachMinutesPerYear),
+      // The clients may be internal.
+      ...(network === null && { maxSeverity: "medium" as const }),
+      title: `${node.name} is ${network === null ? "directly accessible to clients" : "publicly accessible"}`,
+      evidence: { clientsThatCallIt: clients.length, publicNetwork: network?.name ?? null },
+      impact: `Because ${exposure}, one stolen password or vulnerability exposes all of its data.`,
+      detection: `${node.name} gets connections from unknown IP addresses.`,
+      response: "Block public access, rotate all passwords, and review its access log.",
+      prevention: `Move ${node.name} to a private network, behind a service that authenticates requests.`,
+    };
+  },
+});
 
 /** Returns the component's innermost network if that network is public. */
-function publicNetworkOf({ groups }: NodeFacts, { analysis }: StructureContext): { readonly name: string } | null {
-  const network = groups.find(({ kind }) => kind === "network");
-  const settings = network && analysis.compiled.resolved.nodeById.get(network.id)?.settings;
+function publicNetworkOf(node: NodeFacts, { resolved }: StructureContext): { readonly name: string } | null {
+  const network = groupOf(node, "network");
+  const settings = network && resolved.nodeById.get(network.id)?.settings;
   return network !== undefined && settings?.["access"] === "public" ? network : null;
 }
 
@@ -158,46 +138,25 @@ const controlPlaneKinds: ReadonlySet<string> = new Set([
   "heartbeat-monitor",
 ]);
 
-const singleControlPlane: StructuralRule = {
+/** A monitor, scheduler, or orchestrator has only one instance. */
+export const singleControlPlane = nodeRule({
   id: "structure.orchestrator-single",
-  title: "Control plane without redundancy",
-  waitsForReview: true,
-  firesWhen: "A monitor, scheduler, or orchestrator has only one instance.",
   source: "Burns et al. 2016, Borg, Omega, and Kubernetes (CACM 59): a replicated control plane.",
-  check: ({ design }) =>
-    design.nodes
-      .filter(
-        ({ kind, metrics }) =>
-          controlPlaneKinds.has(kind) && metrics.units === 1 && metrics.availabilityFrom === "failures-and-repairs",
-      )
-      .map((node) => {
-        const { availability } = node.metrics;
-        return {
-          nodes: [node.id],
-          budgetImpact: {
-            ...(node.kind !== "task-scheduler" && { journeys: new Map(design.journeys.map(({ id }) => [id, 1])) }),
-            degraded: 1,
-            minutesPerYear: (1 - availability) * minutesPerAverageYear,
-          },
-          maxSeverity: "low",
-          title:
-            node.kind === "task-scheduler"
-              ? `${node.name} has no standby`
-              : `An outage of ${node.name} would go undetected`,
-          evidence: { units: node.metrics.units, availability },
-          impact: `Its only instance is down for ${formatDurationMs((1 - availability) * minutesPerAverageYear * 60_000, { digits: 2 })} per year. During that time, ${node.kind === "task-scheduler" ? "no scheduled jobs start" : `failed components aren't ${node.kind === "orchestrator" ? "restarted" : "detected"}`}.`,
-          detection: `Monitor a heartbeat from ${node.name} externally.`,
-          response: "Restart it manually, then check every component that it monitors.",
-          prevention: "Add a standby in another zone.",
-          ...redundancyFix(node),
-        };
-      }),
-};
-
-export const placementRules: readonly StructuralRule[] = [
-  singleZone,
-  zoneOutageRule,
-  recoveryTarget,
-  exposedStore,
-  singleControlPlane,
-];
+  appliesTo: (node) => controlPlaneKinds.has(node.kind) && node.metrics.units === 1 && isSelfHosted(node),
+  check(node, { design }) {
+    const { availability } = node.metrics;
+    const minutes = downtimeMinutes(availability);
+    const isScheduler = node.kind === "task-scheduler";
+    return {
+      budgetImpact: degrades(minutes, isScheduler ? undefined : allRequestsOf(design.journeys)),
+      maxSeverity: "low",
+      title: isScheduler ? `${node.name} has no standby` : `An outage of ${node.name} would go undetected`,
+      evidence: { units: node.metrics.units, availability },
+      impact: `Its only instance is down for ${formatDowntime(minutes)} per year. During that time, ${isScheduler ? "no scheduled jobs start" : `failed components aren't ${node.kind === "orchestrator" ? "restarted" : "detected"}`}.`,
+      detection: `Monitor a heartbeat from ${node.name} externally.`,
+      response: "Restart it manually, then check every component that it monitors.",
+      prevention: "Add a standby in another zone.",
+      ...redundancyFix(node),
+    };
+  },
+});

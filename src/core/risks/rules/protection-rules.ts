@@ -1,50 +1,48 @@
 import {
   expectedDowntimeMinutes,
+  fails,
+  failsConstantly,
   failureMinutesPerYear,
   hangMinutesPerYear,
-  minutesPerAverageYear,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { maxCallDurationMs, roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { edgeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
-const breakerStuck: StructuralRule = {
+/** A circuit breaker's open duration exceeds the RTO. */
+export const breakerStuck = nodeRule({
   id: "gateway.breaker-stuck",
-  title: "Circuit breaker stays open too long",
-  waitsForReview: true,
-  firesWhen: "A circuit breaker's open duration exceeds the RTO.",
   source: "Nygard 2018, Release It!, ch. 5: circuit breaker, half open.",
-  check: ({ design }) => {
-    const { recoveryTimeObjectiveMs: rtoMs = null } = design.requirements;
-    if (rtoMs === null) return [];
-    return design.nodes.flatMap((node) =>
-      node.callees.flatMap((call): readonly StructuralFinding[] => {
-        const openMs = openMsOf(call);
-        if (openMs === null || openMs <= rtoMs || call.callsPerSecond === 0) return [];
-        const mtbfHours = numericSetting(call.to, "mtbfHours") ?? Number.POSITIVE_INFINITY;
-        return [
-          {
-            nodes: [node.id, call.to.id],
-            edges: [call.id],
-            budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(mtbfHours, openMs / 60_000) },
-            title: `${node.name} keeps rejecting calls to ${call.to.name} after it recovers`,
-            evidence: { openMs, recoveryTimeObjectiveMs: rtoMs, callsPerSecond: call.callsPerSecond },
-            impact: `The circuit breaker rejects ${formatRateOf(call.callsPerSecond, "calls")} for ${formatDurationMs(openMs)} before it retries. The RTO is ${formatDurationMs(rtoMs)}.`,
-            detection: `Calls are rejected while ${call.to.name} passes health checks.`,
-            response: "Close the circuit breaker manually.",
-            prevention: "Let the breaker send a few trial calls after several seconds.",
-          },
-        ];
-      }),
-    );
+  check(node, { design }) {
+    const { recoveryTimeObjectiveMs: rtoMs } = design.requirements;
+    if (rtoMs === undefined) return null;
+    return node.callees.flatMap((call): readonly StructuralFinding[] => {
+      const openMs = openMsOf(call);
+      if (openMs === null || openMs <= rtoMs || call.callsPerSecond === 0) return [];
+      const mtbfHours = numericSetting(call.to, "mtbfHours") ?? Number.POSITIVE_INFINITY;
+      return [
+        {
+          nodes: [call.to],
+          edges: [call],
+          budgetImpact: fails(failureMinutesPerYear(mtbfHours, openMs / 60_000)),
+          title: `${node.name} keeps rejecting calls to ${call.to.name} after it recovers`,
+          evidence: { openMs, recoveryTimeObjectiveMs: rtoMs, callsPerSecond: call.callsPerSecond },
+          impact: `The circuit breaker rejects ${formatRateOf(call.callsPerSecond, "calls")} for ${formatDurationMs(openMs)} before it retries. The RTO is ${formatDurationMs(rtoMs)}.`,
+          detection: `Calls are rejected while ${call.to.name} passes health checks.`,
+          response: "Close the circuit breaker manually.",
+          prevention: "Let the breaker send a few trial calls after several seconds.",
+        },
+      ];
+    });
   },
-};
+});
 
 /** Returns the open duration of the call's circuit breaker, or null if it has none. */
 function openMsOf(call: CallFacts): number | null {
@@ -57,65 +55,56 @@ function openMsOf(call: CallFacts): number | null {
 const unboundedCallsOf = ({ mode, timeoutMs, to }: CallFacts): readonly CallFacts[] =>
   mode === "synchronous" && timeoutMs === null ? to.callees : [];
 
-const aggressiveTimeout: StructuralRule = {
+/** A timeout is shorter than the callee's p99 latency, or than the callee's own calls with retries. */
+export const aggressiveTimeout = nodeRule({
   id: "gateway.aggressive-timeout",
-  title: "Timeout is too short",
-  waitsForReview: true,
-  firesWhen: "A timeout is shorter than the callee's p99 latency, or than the callee's own calls with retries.",
   source:
     "Nygard 2018, Release It!, ch. 5: timeouts; Beyer et al. 2016, Site Reliability Engineering, ch. 22: deadline propagation.",
-  check: ({ design }) =>
-    design.nodes.flatMap((node) =>
-      node.callees.flatMap((call): readonly StructuralFinding[] => {
-        const { to, timeoutMs, networkMs } = call;
-        const p99Ms = (to.metrics.residenceMs.p99 ?? 0) + networkMs;
-        const inner = timeoutMs === null ? [] : [...reachableFrom(to.callees, unboundedCallsOf)];
-        const downstreamMs = Math.max(0, ...inner.map(maxCallDurationMs));
-        if (timeoutMs === null || call.callsPerSecond === 0 || Math.max(p99Ms, downstreamMs) <= timeoutMs) return [];
-        // A short timeout on an optional call is intentional.
-        if (call.optional) return [];
-        // A gateway's response timeout has its own rule, and no connection setting can raise it.
-        if (timeoutMs === node.settings["longestAnswerMs"]) return [];
-        const attempts = (call.retries + 1) * (1 + Math.max(0, ...inner.map(({ retries }) => retries)));
-        const isBelowP99 = p99Ms > timeoutMs;
-        const suggestedMs = roundUpToNice(1.2 * Math.max(p99Ms, downstreamMs));
-        return [
-          {
-            nodes: [node.id, to.id],
-            edges: [call.id],
-            budgetImpact: isBelowP99
-              ? { lost: 0.01, minutesPerYear: minutesPerAverageYear }
-              : { [call.retries > 0 ? "lost" : "degraded"]: 1, minutesPerYear: hangMinutesPerYear },
-            ...(!isBelowP99 && { minSeverity: "medium", maxSeverity: "medium" }),
-            title: isBelowP99
-              ? `${node.name} times out on calls to ${to.name} that would succeed`
-              : `${node.name} times out while ${to.name} is still waiting`,
-            evidence: { timeoutMs, usualMsP99: p99Ms, calleeMaySpendMs: downstreamMs },
-            impact: isBelowP99
-              ? `The timeout is ${formatDurationMs(timeoutMs)}, but p99 latency is ${formatDurationMs(p99Ms)}. More than 1% of calls time out, and their work is wasted.`
-              : `It times out after ${formatDurationMs(timeoutMs)}, but ${to.name} can spend ${formatDurationMs(downstreamMs)} on a downstream call. That work is wasted${call.retries > 0 ? `, and ${attempts > call.retries + 1 ? "nested " : ""}retries start it up to ${attempts} times` : ""}.`,
-            detection: `Calls time out at the caller but complete at ${to.name}.`,
-            response: "Raise the timeout while the load is high.",
-            prevention:
-              "Set the timeout above the slowest normal response, and use shorter timeouts further downstream.",
-            fix: {
-              title: `Raise the timeout to ${formatDurationMs(suggestedMs)}`,
-              edit: { edgeSettings: { [call.id]: { timeoutMs: suggestedMs } } },
-            },
-          },
-        ];
-      }),
-    ),
-};
+  check: (node) =>
+    node.callees.flatMap((call): readonly StructuralFinding[] => {
+      const { to, timeoutMs, networkMs } = call;
+      const p99Ms = (to.metrics.residenceMs.p99 ?? 0) + networkMs;
+      const inner = timeoutMs === null ? [] : [...reachableFrom(to.callees, unboundedCallsOf)];
+      const downstreamMs = Math.max(0, ...inner.map(maxCallDurationMs));
+      if (timeoutMs === null || call.callsPerSecond === 0 || Math.max(p99Ms, downstreamMs) <= timeoutMs) return [];
+      // A short timeout on an optional call is intentional.
+      if (call.optional) return [];
+      // A gateway's response timeout has its own rule, and no connection setting can raise it.
+      if (timeoutMs === node.settings["longestAnswerMs"]) return [];
+      const attempts = (call.retries + 1) * (1 + Math.max(0, ...inner.map(({ retries }) => retries)));
+      const isBelowP99 = p99Ms > timeoutMs;
+      const suggestedMs = roundUpToNice(1.2 * Math.max(p99Ms, downstreamMs));
+      return [
+        {
+          nodes: [to],
+          edges: [call],
+          budgetImpact: isBelowP99
+            ? failsConstantly(0.01)
+            : { [call.retries > 0 ? "lost" : "degraded"]: 1, minutesPerYear: hangMinutesPerYear },
+          ...(!isBelowP99 && { minSeverity: "medium", maxSeverity: "medium" }),
+          title: isBelowP99
+            ? `${node.name} times out on calls to ${to.name} that would succeed`
+            : `${node.name} times out while ${to.name} is still waiting`,
+          evidence: { timeoutMs, usualMsP99: p99Ms, calleeMaySpendMs: downstreamMs },
+          impact: isBelowP99
+            ? `The timeout is ${formatDurationMs(timeoutMs)}, but p99 latency is ${formatDurationMs(p99Ms)}. More than 1% of calls time out, and their work is wasted.`
+            : `It times out after ${formatDurationMs(timeoutMs)}, but ${to.name} can spend ${formatDurationMs(downstreamMs)} on a downstream call. That work is wasted${call.retries > 0 ? `, and ${attempts > call.retries + 1 ? "nested " : ""}retries start it up to ${attempts} times` : ""}.`,
+          detection: `Calls time out at the caller but complete at ${to.name}.`,
+          response: "Raise the timeout while the load is high.",
+          prevention: "Set the timeout above the slowest normal response, and use shorter timeouts further downstream.",
+          fix: edgeFix(`Raise the timeout to ${formatDurationMs(suggestedMs)}`, [call], { timeoutMs: suggestedMs }),
+        },
+      ];
+    }),
+});
 
 /** If fewer than this fraction of requests call the authentication service, its responses are assumed to be cached. */
 const minUncachedFraction = 0.5;
 
-const authenticationDown: StructuralRule = {
+/** At least half of a component's requests call an authentication service synchronously. */
+export const authenticationDown: StructuralRule = {
   id: "gateway.auth-down",
-  title: "Hard dependency on authentication",
   waitsForReview: false,
-  firesWhen: "At least half of a component's requests call an authentication service synchronously.",
   source: "Jones, Bradley, and Sakimura 2015, RFC 7519: locally verifiable tokens.",
   check: ({ design }) =>
     design.nodes
@@ -135,8 +124,8 @@ const authenticationDown: StructuralRule = {
         const fraction = Math.min(1, busiest.callsPerSecond / busiest.from.metrics.completedPerSecond);
         return [
           {
-            nodes: [busiest.from.id, authentication.id],
-            edges: calls.map(({ id }) => id),
+            nodes: [busiest.from, authentication],
+            edges: calls,
             budgetImpact: { lost: fraction, minutesPerYear: expectedDowntimeMinutes(authentication.metrics) },
             title: `${busiest.from.name} fails if ${authentication.name} is down`,
             evidence: { shareThatAsks: fraction, callsPerSecond: busiest.callsPerSecond, availability },
@@ -148,5 +137,3 @@ const authenticationDown: StructuralRule = {
         ];
       }),
 };
-
-export const protectionRules: readonly StructuralRule[] = [breakerStuck, aggressiveTimeout, authenticationDown];

@@ -1,11 +1,11 @@
+import { fails } from "#src/core/component-api/rules/failure-impact.ts";
 import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
-import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
+import { callRateOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /** Estimate: an active client sends a message every 10 s. */
 const assumedMessagesPerSecond = 0.1;
@@ -21,57 +21,48 @@ const maxJitterMs = 600_000;
 
 const backendKinds: ReadonlySet<string> = new Set(["service", "worker", "stream-processor", "serverless-function"]);
 
-export const reconnectStormRule: StructuralRule = {
+/**
+ * If all clients of a WebSocket gateway reconnect together, the gateway or its authentication service falls more than
+ * 5 s behind.
+ */
+export const reconnectStormRule = nodeRule({
   id: "structure.reconnect-storm",
-  title: "Reconnect storm",
-  waitsForReview: true,
-  firesWhen:
-    "If all clients of a WebSocket gateway reconnect together, the gateway or its authentication service falls more than 5 s behind.",
   source: "Nygard 2018, Release It!, ch. 4: dogpile; Brooker 2015, Exponential Backoff and Jitter.",
-  check: ({ design }) =>
-    design.nodes.flatMap((node): readonly StructuralFinding[] => {
-      const { id, name, kind, metrics } = node;
-      if (kind !== "websocket-gateway" || node.callers.some(({ from }) => from.kind === "rate-limiter")) return [];
-      const messageRate = numericSetting(node, "messagesPerConnectionPerSecond");
-      const connections = Math.round(
-        messageRate === null ? clientRateOf(node) / assumedMessagesPerSecond : metrics.arrivalsPerSecond / messageRate,
-      );
-      const [bottleneck, capacityPerSecond] = reconnectCapacityOf(node);
-      const jitterMs = numericSetting(node, "reconnectJitterMs") ?? defaultJitterMs;
-      const recoveryMs = (connections / capacityPerSecond) * 1000;
-      // A component without spare capacity is already reported as overloaded.
-      if (!Number.isFinite(recoveryMs) || capacityPerSecond < 0 || recoveryMs - jitterMs <= connectTimeoutMs) return [];
-      const reconnectsPerSecond = (connections / jitterMs) * 1000;
-      const reconnectJitterMs = 1000 * roundUpToNice(recoveryMs / 1000 / utilizationTarget);
-      return [
-        {
-          nodes: [id, bottleneck.id],
-          at: [id],
-          budgetImpact: { lost: 1, minutesPerYear: stormMinutesPerYear },
-          title: `A reconnect storm overloads ${bottleneck.name}`,
-          evidence: { connections, reconnectsPerSecond, capacityPerSecond, recoveryMs },
-          impact: `If a restart or a network fault disconnects all ${formatCount(connections)} clients of ${name}, they reconnect at ${formatRate(reconnectsPerSecond)}, but ${bottleneck.name} can accept about ${formatRate(capacityPerSecond)}. Recovery takes at least ${formatDurationMs(recoveryMs)}, and longer as clients time out and retry.${messageRate === null ? " The client count assumes one message per client every 10 s." : ""}`,
-          detection: `Open connections at ${name} drop, and then new connections and handshake errors spike.`,
-          response: "Limit new connections at the load balancer, and raise the limit gradually.",
-          prevention:
-            "Have clients reconnect after a random delay, with exponential backoff. Drain instances gradually during deployments.",
-          ...(reconnectJitterMs <= maxJitterMs && {
-            fix: {
-              title: `Spread reconnects over ${formatDurationMs(reconnectJitterMs)}`,
-              edit: { nodeSettings: { [id]: { reconnectJitterMs } } },
-            },
-          }),
-        },
-      ];
-    }),
-};
+  check(node) {
+    const { id, name, kind, metrics } = node;
+    if (kind !== "websocket-gateway" || node.callers.some(({ from }) => from.kind === "rate-limiter")) return null;
+    const messageRate = numericSetting(node, "messagesPerConnectionPerSecond");
+    const connections = Math.round(
+      messageRate === null ? clientRateOf(node) / assumedMessagesPerSecond : metrics.arrivalsPerSecond / messageRate,
+    );
+    const [bottleneck, capacityPerSecond] = reconnectCapacityOf(node);
+    const jitterMs = numericSetting(node, "reconnectJitterMs") ?? defaultJitterMs;
+    const recoveryMs = (connections / capacityPerSecond) * 1000;
+    // A component without spare capacity is already reported as overloaded.
+    if (!Number.isFinite(recoveryMs) || capacityPerSecond < 0 || recoveryMs - jitterMs <= connectTimeoutMs) return null;
+    const reconnectsPerSecond = (connections / jitterMs) * 1000;
+    const reconnectJitterMs = 1000 * roundUpToNice(recoveryMs / 1000 / utilizationTarget);
+    return {
+      nodes: [bottleneck],
+      at: [id],
+      budgetImpact: fails(stormMinutesPerYear),
+      title: `A reconnect storm overloads ${bottleneck.name}`,
+      evidence: { connections, reconnectsPerSecond, capacityPerSecond, recoveryMs },
+      impact: `If a restart or a network fault disconnects all ${formatCount(connections)} clients of ${name}, they reconnect at ${formatRate(reconnectsPerSecond)}, but ${bottleneck.name} can accept about ${formatRate(capacityPerSecond)}. Recovery takes at least ${formatDurationMs(recoveryMs)}, and longer as clients time out and retry.${messageRate === null ? " The client count assumes one message per client every 10 s." : ""}`,
+      detection: `Open connections at ${name} drop, and then new connections and handshake errors spike.`,
+      response: "Limit new connections at the load balancer, and raise the limit gradually.",
+      prevention:
+        "Have clients reconnect after a random delay, with exponential backoff. Drain instances gradually during deployments.",
+      ...(reconnectJitterMs <= maxJitterMs && {
+        fix: nodeFix(`Spread reconnects over ${formatDurationMs(reconnectJitterMs)}`, id, { reconnectJitterMs }),
+      }),
+    };
+  },
+});
 
 /** Excludes pushes from the backend, whose rate says nothing about the number of clients. */
 function clientRateOf({ callers }: NodeFacts): number {
-  return sumBy(
-    callers.filter(({ from }) => from.role !== "broker" && !backendKinds.has(from.kind)),
-    ({ callsPerSecond }) => callsPerSecond,
-  );
+  return callRateOf(callers.filter(({ from }) => from.role !== "broker" && !backendKinds.has(from.kind)));
 }
 
 /** Returns the component that limits new connections, and its rate. Each connection authenticates once. */

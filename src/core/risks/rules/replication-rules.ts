@@ -1,17 +1,17 @@
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { downstreamNodes, writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { callRateOf, downstreamNodes, groupOf, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
-import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
+import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
 import { writingJourneysOf } from "./ownership-rules.ts";
 
 const source = "Kleppmann 2017, Designing Data-Intensive Applications, ch. 5: replication.";
 
-const regionOf = ({ groups }: NodeFacts): string | undefined => groups.find(({ kind }) => kind === "region")?.name;
+const regionOf = (node: NodeFacts): string | undefined => groupOf(node, "region")?.name;
 
 function crossesRegions({ from, to }: Pick<CallFacts, "from" | "to">): boolean {
   const [origin, destination] = [regionOf(from), regionOf(to)];
@@ -21,14 +21,11 @@ function crossesRegions({ from, to }: Pick<CallFacts, "from" | "to">): boolean {
 const asyncReplicasOf = ({ callees, writesPerSecond }: NodeFacts): readonly CallFacts[] =>
   callees.filter(({ replica }) => replica?.mode === "asynchronous" && writesPerSecond > 0);
 
-const readAfterWrite = hazardRule(
-  {
-    id: "structure.read-after-write",
-    title: "Writers read from a lagging replica",
-    firesWhen: "A client writes to a primary and reads from its async replica, and the journey sets no consistency.",
-    source,
-  },
-  (node) => {
+/** A client writes to a primary and reads from its async replica, and the journey sets no consistency. */
+export const readAfterWrite = hazardRule({
+  id: "structure.read-after-write",
+  source,
+  check(node) {
     const isWriter = (client: string): boolean =>
       node.visits.some(({ journey, writesPerSecond }) => writesPerSecond > 0 && journey.definition.source === client);
     for (const call of asyncReplicasOf(node)) {
@@ -43,7 +40,7 @@ const readAfterWrite = hazardRule(
       if (reads.length === 0) continue;
       const readsPerSecond = sumBy(reads, ({ perSecond, writesPerSecond }) => perSecond - writesPerSecond);
       return {
-        nodes: [call.to.id],
+        nodes: [call.to],
         title: `Users may not see their own writes to ${node.name}`,
         evidence: { readsPerSecond, lagMsP99: call.replica?.lagMs.p99 ?? null },
         impact: `${formatRateOf(readsPerSecond, "reads")} go to ${call.to.name}${crossesRegions(call) ? ` in ${regionOf(call.to)}` : ""}. Replication is async, so a read just after a write can return the old value. A write burst can raise the lag to seconds.`,
@@ -55,23 +52,20 @@ const readAfterWrite = hazardRule(
     }
     return null;
   },
-);
+});
 
-const failoverLoss = hazardRule(
-  {
-    id: "structure.failover-data-loss",
-    title: "Regional failover loses writes",
-    firesWhen: "A data store replicates asynchronously to another region, and the design sets no RPO.",
-    source,
-  },
-  (node, { design }) => {
+/** A data store replicates asynchronously to another region, and the design sets no RPO. */
+export const failoverLoss = hazardRule({
+  id: "structure.failover-data-loss",
+  source,
+  check(node, { design }) {
     const call = asyncReplicasOf(node).find(crossesRegions);
     if (call === undefined || design.requirements.recoveryPointObjectiveMs !== undefined) return null;
     const received = node.callers.filter(({ from, mode }) => from === call.to && mode === "replication");
-    const writesPerSecond = node.writesPerSecond - sumBy(received, ({ callsPerSecond }) => callsPerSecond);
+    const writesPerSecond = node.writesPerSecond - callRateOf(received);
     if (writesPerSecond < 1e-9) return null;
     return {
-      nodes: [call.to.id],
+      nodes: [call.to],
       title: `A failover to ${regionOf(call.to)} loses recent writes to ${node.name}`,
       evidence: { writesPerSecond, lagMsP99: call.replica?.lagMs.p99 ?? null },
       impact: `Writes are acknowledged before they reach ${call.to.name}. If ${regionOf(node)} fails, each second of replication lag loses ${formatNumber(writesPerSecond)} writes.`,
@@ -80,16 +74,13 @@ const failoverLoss = hazardRule(
       prevention: "Set an RPO and alert on the lag, or replicate synchronously.",
     };
   },
-);
+});
 
-const remoteWrites = hazardRule(
-  {
-    id: "structure.cross-region-write",
-    title: "Writes cross regions",
-    firesWhen: "A request waits for a write to a data store in another region.",
-    source,
-  },
-  (node, context) => {
+/** A request waits for a write to a data store in another region. */
+export const remoteWrites = hazardRule({
+  id: "structure.cross-region-write",
+  source,
+  check(node, context) {
     const call = node.callees
       .filter(crossesRegions)
       .flatMap(skipProxies)
@@ -102,8 +93,8 @@ const remoteWrites = hazardRule(
       );
     if (call === undefined || !requestPathOf(context.design).has(node)) return null;
     return {
-      edges: [call.id],
-      budgetImpact: { journeys: writersOf(node), lost: 1, minutesPerYear: hangMinutesPerYear },
+      edges: [call],
+      budgetImpact: fails(hangMinutesPerYear, writersOf(node)),
       title: `Writes in ${regionOf(node)} depend on ${call.to.name} in ${regionOf(call.to)}`,
       evidence: { callsPerSecond: call.callsPerSecond, networkMs: call.networkMs },
       impact: `Each query from ${node.name} adds a ${formatDurationMs(call.networkMs)} round trip. If the regions are partitioned, ${formatRateOf(call.callsPerSecond)} fail.`,
@@ -112,17 +103,13 @@ const remoteWrites = hazardRule(
       prevention: "Forward the whole request to the primary's region, or give each record a home region.",
     };
   },
-);
+});
 
-const regionalCache = hazardRule(
-  {
-    id: "structure.regional-cache",
-    title: "No cross-region cache invalidation",
-    firesWhen:
-      "Another region writes the data behind a cache that has no TTL, and nothing from there reaches the cache.",
-    source: "Nishtala et al. 2013, Scaling Memcache at Facebook (citation not verified).",
-  },
-  (node) => {
+/** Another region writes the data behind a cache that has no TTL, and nothing from there reaches the cache. */
+export const regionalCache = hazardRule({
+  id: "structure.regional-cache",
+  source: "Nishtala et al. 2013, Scaling Memcache at Facebook (citation not verified).",
+  check(node) {
     if (node.kind !== "cache" || node.isSet("ttlMs") || regionOf(node) === undefined) return null;
     const writer = node.callers
       .flatMap(({ from }) => from.callees.filter(({ of }) => of === node.id))
@@ -142,6 +129,4 @@ const regionalCache = hazardRule(
       prevention: "Invalidate each region's cache from the replication stream, or set a short TTL.",
     };
   },
-);
-
-export const replicationRules: readonly StructuralRule[] = [readAfterWrite, failoverLoss, remoteWrites, regionalCache];
+});

@@ -1,14 +1,15 @@
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, failsConstantly, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { circuitBreakerFix, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
+import { instancesOf, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { edgeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { hasAssumedLimit } from "#src/core/metrics/assumed-limits.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import { formatMultiple, formatPercent, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
-import type { StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 
 const source = "Bronson et al. 2021, Metastable Failures in Distributed Systems (HotOS).";
 
@@ -26,9 +27,8 @@ function stormMinutesPerYear(timeToCollapseSeconds: number): number {
  * Whether retries can pile up at the node. Without an estimate of the time to collapse, that's the case if a caller
  * neither cancels on timeout nor has a retry budget within the node's headroom.
  */
-function canPileUp({ nodes }: DesignFacts, id: string): boolean {
-  const component = nodes.find((candidate) => candidate.id === id);
-  if (component === undefined || !canSaturate(component)) return false;
+function canPileUp(component: NodeFacts): boolean {
+  if (!canSaturate(component)) return false;
   const { timeToCollapseSeconds } = component.metrics;
   if (timeToCollapseSeconds !== undefined) return timeToCollapseSeconds !== null;
   const headroom = 1 / component.metrics.offeredUtilization - 1;
@@ -66,9 +66,7 @@ const stormUtilization = 0.9;
  * Suggests enough instances for every retry if storms are frequent. Otherwise, suggests a circuit breaker if it can
  * open, or else a retry budget.
  */
-function stormFixFor(design: DesignFacts, id: string): Pick<Finding, "fix"> {
-  const component = design.nodes.find((candidate) => candidate.id === id);
-  if (component === undefined) return {};
+function stormFixFor(design: DesignFacts, component: NodeFacts): Pick<Finding, "fix"> {
   const { instances, retrySafeUpToLoad, timeToCollapseSeconds } = component.metrics;
   const isFrequent = (timeToCollapseSeconds ?? frequentStormSeconds) < frequentStormSeconds;
   if (isFrequent && component.isScalable && instances !== null && retrySafeUpToLoad !== null)
@@ -78,11 +76,14 @@ function stormFixFor(design: DesignFacts, id: string): Pick<Finding, "fix"> {
   );
   const direct = retried.filter(({ to }) => to === component);
   const canOpen = ({ callsPerSecond, from, timeoutMs }: CallFacts): boolean =>
-    timeoutMs !== null && callsPerSecond / (from.metrics.instances ?? 1) >= minBreakerCallsPerSecond;
+    timeoutMs !== null && callsPerSecond / instancesOf(from) >= minBreakerCallsPerSecond;
   if (direct.length > 0 && direct.every(canOpen)) return circuitBreakerFix(component);
   if (retried.length === 0 || design.load * (1 + suggestedBudget) >= component.saturationLoad) return {};
-  const edgeSettings = Object.fromEntries(retried.map((call) => [call.id, { retryBudget: suggestedBudget }]));
-  return { fix: { title: `Limit retries to ${formatPercent(suggestedBudget)} of calls`, edit: { edgeSettings } } };
+  return {
+    fix: edgeFix(`Limit retries to ${formatPercent(suggestedBudget)} of calls`, retried, {
+      retryBudget: suggestedBudget,
+    }),
+  };
 }
 
 function describeStorm(overload: number, seconds: number, isAssumed: boolean): string {
@@ -95,80 +96,60 @@ function describeStorm(overload: number, seconds: number, isAssumed: boolean): s
   return `After a brief stall, ${effect} after the stall ends.${chance}`;
 }
 
-const potentialRetryStorm: StructuralRule = {
+/** Traffic would exceed a component's capacity if every call used all of its retries. */
+export const potentialRetryStorm = nodeRule({
   id: "structure.retry-storm",
-  title: "Retry storm after a stall",
-  waitsForReview: true,
-  firesWhen: "Traffic would exceed a component's capacity if every call used all of its retries.",
   source,
-  check: ({ report, design, analysis, nameOf }) => {
-    const amplification = new Map(report.journeys.map(({ id, retryAmplification }) => [id, retryAmplification]));
-    const visits = new Map(design.nodes.map((component) => [component.id, component.visits]));
-    return report.nodes
-      .filter(({ id, retryZone }) => retryZone === "vulnerable" && canPileUp(design, id))
-      .map((node) => ({
-        node,
-        seconds: node.timeToCollapseSeconds ?? Number.POSITIVE_INFINITY,
-        isAssumed: hasAssumedLimit(analysis.compiled.resolved.design, report, node.id),
-      }))
-      .map(({ node, seconds, isAssumed }) => ({
-        nodes: [node.id],
-        ...(!isAssumed && { minSeverity: "medium" }),
-        budgetImpact: { lost: 1, minutesPerYear: isAssumed ? stormMinutes : stormMinutesPerYear(seconds) },
-        title: `${nameOf(node.id)} ${seconds < minStableSeconds && !isAssumed ? "collapses in" : "is vulnerable to"} a retry storm`,
-        evidence: {
-          ...(Number.isFinite(seconds) && { timeToCollapseSeconds: seconds }),
-          stormUtilization: report.load / (node.retrySafeUpToLoad ?? report.load),
-          safeUpToLoad: node.retrySafeUpToLoad,
-          stableUpToLoad: node.retryStableUpToLoad,
-          mostAttemptsPerRequest: Math.max(
-            1,
-            ...(visits.get(node.id) ?? []).map(({ journey }) => amplification.get(journey.id) ?? 1),
-          ),
-        },
-        impact: describeStorm(report.load / (node.retrySafeUpToLoad ?? report.load), seconds, isAssumed),
-        detection: `Attempts per call to ${nameOf(node.id)} stay high after a stall.`,
-        response: "Shed load or disable retries until the queue drains. Adding instances may not be enough.",
-        prevention:
-          "Use a retry budget, a circuit breaker, fewer retries, more capacity, or a queue that drains within the timeout.",
-        ...stormFixFor(design, node.id),
-      }));
+  appliesTo: ({ metrics }) => metrics.retryZone === "vulnerable",
+  check(node, { report, design, resolved }) {
+    if (!canPileUp(node)) return null;
+    const { timeToCollapseSeconds, retrySafeUpToLoad, retryStableUpToLoad } = node.metrics;
+    const seconds = timeToCollapseSeconds ?? Number.POSITIVE_INFINITY;
+    const isAssumed = hasAssumedLimit(resolved.design, report, node.id);
+    const overload = report.load / (retrySafeUpToLoad ?? report.load);
+    return {
+      ...(!isAssumed && { minSeverity: "medium" }),
+      budgetImpact: fails(isAssumed ? stormMinutes : stormMinutesPerYear(seconds)),
+      title: `${node.name} ${seconds < minStableSeconds && !isAssumed ? "collapses in" : "is vulnerable to"} a retry storm`,
+      evidence: {
+        ...(Number.isFinite(seconds) && { timeToCollapseSeconds: seconds }),
+        stormUtilization: overload,
+        safeUpToLoad: retrySafeUpToLoad,
+        stableUpToLoad: retryStableUpToLoad,
+        mostAttemptsPerRequest: Math.max(1, ...node.visits.map(({ journey }) => journey.retryAmplification)),
+      },
+      impact: describeStorm(overload, seconds, isAssumed),
+      detection: `Attempts per call to ${node.name} stay high after a stall.`,
+      response: "Shed load or disable retries until the queue drains. Adding instances may not be enough.",
+      prevention:
+        "Use a retry budget, a circuit breaker, fewer retries, more capacity, or a queue that drains within the timeout.",
+      ...stormFixFor(design, node),
+    };
   },
-};
+});
 
-const activeRetryStorm: StructuralRule = {
+/**
+ * The component could handle the load without retries, but has no steady state in which most first attempts succeed.
+ */
+export const activeRetryStorm = nodeRule({
   id: "retries.unstable",
-  title: "Sustained retry storm",
   waitsForReview: false,
-  firesWhen:
-    "The component could handle the load without retries, but has no steady state in which most first attempts succeed.",
   source,
-  check: ({ report, design, nameOf }) => {
-    const saturationLoads = new Map([...report.breakingLoads].reverse().map(({ node, load }) => [node, load]));
-    return report.nodes
-      .filter(
-        // Skip a node that's past its saturation load, because it's overloaded even without retries.
-        ({ id, retryZone }) =>
-          retryZone === "unstable" &&
-          report.load < (saturationLoads.get(id) ?? Number.POSITIVE_INFINITY) &&
-          canPileUp(design, id),
-      )
-      .map((node) => ({
-        nodes: [node.id],
-        budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
-        title: `${nameOf(node.id)} is overloaded by retries`,
-        evidence: {
-          load: report.load,
-          stableUpToLoad: node.retryStableUpToLoad,
-          arrivalsPerSecond: node.arrivalsPerSecond,
-        },
-        impact: `It could handle the original traffic, but retries of timed-out calls raise its load to ${formatRateOf(node.arrivalsPerSecond)}.${node.retryStableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, node.retryStableUpToLoad)} peak load and is self-sustaining.`}`,
-        detection: `Calls to ${nameOf(node.id)} time out, and it receives more requests than its callers do.`,
-        response: "Disable retries or shed load until the queue drains.",
-        prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",
-        ...stormFixFor(design, node.id),
-      }));
+  appliesTo: ({ metrics }) => metrics.retryZone === "unstable",
+  check(node, { report, design }) {
+    const { arrivalsPerSecond, retryStableUpToLoad: stableUpToLoad } = node.metrics;
+    // Past its saturation load, it's overloaded even without retries.
+    if (report.breakingLoads.some((limit) => limit.node === node.id && limit.load <= report.load) || !canPileUp(node))
+      return null;
+    return {
+      budgetImpact: failsConstantly(),
+      title: `${node.name} is overloaded by retries`,
+      evidence: { load: report.load, stableUpToLoad, arrivalsPerSecond },
+      impact: `It could handle the original traffic, but retries of timed-out calls raise its load to ${formatRateOf(arrivalsPerSecond)}.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
+      detection: `Calls to ${node.name} time out, and it receives more requests than its callers do.`,
+      response: "Disable retries or shed load until the queue drains.",
+      prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",
+      ...stormFixFor(design, node),
+    };
   },
-};
-
-export const retryRules: readonly StructuralRule[] = [potentialRetryStorm, activeRetryStorm];
+});

@@ -1,5 +1,5 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatDurationMs, formatMoney, formatPercent, formatRateOf } from "#src/core/util/format.ts";
@@ -15,12 +15,12 @@ const justifications: Readonly<Record<string, string>> = {
   cdn: "to serve distant users, deliver large files, or absorb attacks",
 };
 
-const prematureIngress: StructuralRule = {
+/**
+ * A load balancer, gateway, or CDN with no documented reason forwards under 100 req/s from clients to one instance
+ * that could handle twice that.
+ */
+export const prematureIngress: StructuralRule = {
   id: "structure.early-entrance",
-  title: "Premature load balancer, gateway, or CDN",
-  waitsForReview: true,
-  firesWhen:
-    "A load balancer, gateway, or CDN with no documented reason forwards under 100 req/s from clients to one instance that could handle twice that.",
   source: "Rule of thumb; Beck 1999, Extreme Programming Explained: simple design (citation not verified).",
   check: safeReductions(({ design }) =>
     design.nodes.flatMap(({ id, name, kind, definition, metrics, callers, callees }) => {
@@ -41,12 +41,10 @@ const prematureIngress: StructuralRule = {
       if (!isSmall || !isSingle || rateLimit !== null || callers.some(({ from }) => from.role !== "source")) return [];
       const finding = {
         nodes: [id],
-        budgetImpact: { minutesPerYear: 0 },
         title: `${name} may not be needed yet`,
         evidence: { arrivalsPerSecond, utilizationWithout: directUtilization, monthlyCost },
         impact: `${to.name} could handle these ${formatRateOf(arrivalsPerSecond)} directly. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
         detection: `Peak traffic is below ${formatRateOf(lowTrafficPerSecond)}.`,
-        response: "No immediate action is needed.",
         prevention: `Remove it unless you need ${justification}. If you do, document that as its reason.`,
       };
       return { finding, change: { without: id } };
@@ -62,11 +60,9 @@ const strictSlo = 0.9999;
 
 const monitoringKinds: ReadonlySet<string> = new Set(["monitoring", "heartbeat-monitor", "log-pipeline"]);
 
-const noMonitoring: StructuralRule = {
+/** An availability SLO is 99.99% or higher, but the design has no monitoring component. */
+export const noMonitoring: StructuralRule = {
   id: "structure.not-watched",
-  title: "No monitoring",
-  waitsForReview: true,
-  firesWhen: "An availability SLO is 99.99% or higher, but the design has no monitoring component.",
   source:
     "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems (citation not verified).",
   check: ({ design: { nodes, journeys, requirements } }) => {
@@ -74,12 +70,11 @@ const noMonitoring: StructuralRule = {
       ...journeys.map(({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0),
     );
     if (target < strictSlo || nodes.some(({ kind }) => monitoringKinds.has(kind))) return [];
-    const allowedMs = (1 - target) * minutesPerAverageYear * 60_000;
+    const allowedMs = downtimeMinutes(target) * 60_000;
     return [
       {
         nodes: [],
-        at: journeys.map(({ id }) => id),
-        budgetImpact: { minutesPerYear: 0 },
+        at: journeys,
         title: "The design has no monitoring or alerting",
         evidence: { target, allowedDowntimeMs: allowedMs },
         impact: `A ${formatPercent(target)} SLO allows ${formatDurationMs(allowedMs)} of downtime per year. One outage that users have to report lasts longer than that.`,
@@ -90,5 +85,3 @@ const noMonitoring: StructuralRule = {
     ];
   },
 };
-
-export const rightSizingRules: readonly StructuralRule[] = [prematureIngress, noMonitoring];

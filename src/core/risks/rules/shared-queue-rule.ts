@@ -1,10 +1,15 @@
-import { type CallPath, callPathsTo, maxPathWaitMs } from "#src/core/component-api/rules/external/call-path.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import {
+  type CallPath,
+  callPathsTo,
+  hasBreaker,
+  maxPathWaitMs,
+} from "#src/core/component-api/rules/external/call-path.ts";
+import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
-import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
+import { idleThreadsOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -13,12 +18,9 @@ interface PartnerPath extends CallPath {
   readonly partner: NodeFacts;
 }
 
+/** A queue's consumer calls several external services, and hung calls to one of them can occupy all of its workers. */
 export const sharedQueueRule: StructuralRule = {
   id: "structure.shared-partner-queue",
-  title: "One queue for several external services",
-  waitsForReview: true,
-  firesWhen:
-    "A queue's consumer calls several external services, and hung calls to one of them can occupy all of its workers.",
   source: "Nygard 2018, Release It!, ch. 5: bulkheads; Little 1961.",
   check: ({ design }) =>
     [...pathsByCaller(design.nodes)].flatMap(([consumer, paths]): readonly StructuralFinding[] => {
@@ -30,7 +32,7 @@ export const sharedQueueRule: StructuralRule = {
         consumer.isSet("holdsWorkerWhileWaiting") && consumer.settings["holdsWorkerWhileWaiting"] === false;
       if (delivery === undefined || partners.size < 2 || isNonBlocking) return [];
       const workers = totalConcurrencyOf(consumer);
-      const idleWorkers = workers * Math.max(0, 1 - consumer.metrics.utilization);
+      const idleWorkers = Math.max(0, idleThreadsOf(consumer));
       const exposed = paths
         .filter((path) => !isIsolated(path) && (rateOf(path) * maxPathWaitMs(path)) / 1000 > idleWorkers)
         .sort(descending(rateOf));
@@ -42,13 +44,13 @@ export const sharedQueueRule: StructuralRule = {
       const drainedFraction = Math.min(1, workers / ((rateOf(worst) * maxPathWaitMs(worst)) / 1000));
       const backlogPerHour = Math.round(messagesPerSecond * (1 - drainedFraction) * 3600);
       if (backlogPerHour === 0) return [];
-      const others = formatNameList([...partners].filter((other) => other !== worst.partner).map(({ name }) => name));
+      const others = listNames([...partners].filter((other) => other !== worst.partner));
       return [
         {
-          nodes: [queue.id, consumer.id],
-          edges: exposed.map(({ call }) => call.id),
-          at: [queue.id, consumer.id],
-          budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear * exposed.length },
+          nodes: [queue, consumer],
+          edges: exposed.map(({ call }) => call),
+          at: [queue, consumer],
+          budgetImpact: degrades(hangMinutesPerYear * exposed.length),
           // Separate queues help little if every message needs the slow partner.
           maxSeverity: rateOf(worst) < 0.99 * messagesPerSecond ? "medium" : "low",
           title: `One slow partner delays every message ${queue.kind === "queue" ? `in ${queue.name}` : `for ${consumer.name}`}`,
@@ -81,9 +83,8 @@ function rateOf({ calls }: CallPath): number {
 
 /** A breaker needs a timeout to notice a hang. A connection pool is a bulkhead only if it rejects excess calls. */
 function isIsolated(path: CallPath): boolean {
-  const hasBreaker = path.calls.some(({ hasCircuitBreaker }) => hasCircuitBreaker);
   const hasBulkhead = path.calls.some(({ connections, pendingLimit }) => connections !== null && pendingLimit !== null);
-  return hasBulkhead || (hasBreaker && Number.isFinite(maxPathWaitMs(path)));
+  return hasBulkhead || (hasBreaker(path) && Number.isFinite(maxPathWaitMs(path)));
 }
 
 function breakerFix(paths: readonly CallPath[]): Pick<Finding, "fix"> {

@@ -1,153 +1,128 @@
 import type { SinglePoint } from "#src/core/compile/results/availability/single-points-of-failure.ts";
 import {
+  degrades,
+  downtimeMinutes,
   expectedDowntimeMinutes,
+  fails,
   failureMinutesPerYear,
-  minutesPerAverageYear,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { redundancyFix, replicatedCacheSettings, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { mayOverload, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
+import {
+  instancesOf,
+  isManaged,
+  mayOverload,
+  requestFractionsOf,
+  upstreamNodes,
+} from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import {
+  formatDowntime,
+  formatNameList,
+  listNames,
+  nodeFix,
+  numericSetting,
+} from "#src/core/component-api/rules/rule-helpers.ts";
+import { describeSinglePoint, formatAffectedJourney, nearlyAll } from "#src/core/component-api/rules/single-point.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { formatAvailability, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import {
-  describeBacklogs,
-  describeLoadImpact,
-  describeUserImpact,
-  failsRequests,
-} from "#src/core/what-if/format-what-if.ts";
+import { required } from "#src/core/util/required.ts";
+import { describeBacklogs, describeLoadImpact, describeUserImpact } from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { isProviderRun, lacksSpare, stallsWork } from "#src/core/what-if/single-points.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 import { isSetToOne, mayBeBuffered } from "../evaluation/severity.ts";
-import { solveOutages } from "../evaluation/solve-outages.ts";
+import { hasErrors, solveOutages } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { isMarginalRate } from "../evaluation/user-impact.ts";
-
-const instanceAdvice = {
-  response: "Restart or replace it.",
-  prevention: "Add a second instance for failover, or give its callers a fallback.",
-};
-
-const replicaAdvice = {
-  response: "Promote its replica.",
-  prevention:
-    "Only a standby counts as automatic failover. If the replica is promoted automatically, set it as a standby.",
-};
-
-const providerAdvice = {
-  response: "Serve requests without it if possible. Only the provider can fix the outage.",
-  prevention: "Give its callers a fallback, such as cached responses or a deployment in another region.",
-};
-
-const locationAdvice = {
-  response: "Fail over to another location, or wait for recovery.",
-  prevention: "Deploy the components that these journeys need to a second location, and replicate their data.",
-};
 
 /** Finds the components that a journey can't do without, from the design's structure alone. */
 const noRedundancy: StructuralRule = {
   id: "structure.single-point-of-failure",
-  title: "Single point of failure",
   waitsForReview: false,
-  firesWhen: "A journey depends on a component that has no redundancy.",
   source: "Barlow and Proschan 1975, Statistical Theory of Reliability: minimal cut sets.",
   check: (context) =>
     context.analysis.loadIndependent.outages.details().singlePoints.map((point) => describeDependency(context, point)),
 };
 
+/** Says why a component has no redundancy, and what to do about it. Without a component, it's a zone or region. */
+function adviceFor(node: NodeFacts | undefined) {
+  if (node === undefined)
+    return {
+      cause: "No second location",
+      response: "Fail over to another location, or wait for recovery.",
+      prevention: "Deploy the components that these journeys need to a second location, and replicate their data.",
+    };
+  if (isManaged(node))
+    return {
+      cause: "Managed, no fallback",
+      response: "Serve requests without it if possible. Only the provider can fix the outage.",
+      prevention: mayBeBuffered(node)
+        ? "Have producers buffer messages on disk or in an outbox."
+        : "Give its callers a fallback, such as cached responses or a deployment in another region.",
+    };
+  const isSharded = node.metrics.partitions > 1;
+  const hasReplica = !isSharded && node.store?.oneLost.remedy === "failover";
+  return {
+    cause:
+      node.metrics.units > 1
+        ? "Needs every instance"
+        : node.store || isSharded
+          ? "No failover replica"
+          : "No spare instance",
+    response: hasReplica ? "Promote its replica." : "Restart or replace it.",
+    prevention: hasReplica
+      ? "Only a standby counts as automatic failover. If the replica is promoted automatically, set it as a standby."
+      : `${isSharded ? "Replicate each shard" : "Add a second instance for failover"}, or give its callers a fallback.`,
+    ...redundancyFix(node),
+  };
+}
+
 function missingRedundancyOf(
-  { analysis, design, report }: StructureContext,
+  { resolved, design, report }: StructureContext,
   id: string,
   journeys: OutageImpact["journeys"],
 ): OutageImpact {
   const component = itemById(design.nodes, id);
-  const { partitions = 1, units = 1, availabilityFrom } = component?.metrics ?? {};
-  const hasSla = availabilityFrom === "service-level";
-  const downtimeMinutesPerYear = (1 - (itemById(report.nodes, id)?.availability ?? 1)) * minutesPerAverageYear;
+  const { partitions = 1, units = 1 } = component?.metrics ?? {};
+  const hasSla = component && isManaged(component);
+  const downtimeMinutesPerYear = downtimeMinutes(itemById(report.nodes, id)?.availability ?? 1);
   return {
     unit: hasSla ? "component" : partitions > 1 ? "shard" : units > 1 ? "instance" : "component",
     journeys,
     overloaded: [],
     downtimeMinutesPerYear,
-    ...(isProviderRun(analysis.compiled.resolved, id) && { isManaged: true }),
-    summary: `${describeMissingRedundancy(component)}, down ${hasSla ? "up to" : "about"} ${formatDowntime(downtimeMinutesPerYear)} a year`,
+    ...(isProviderRun(resolved, id) && { isManaged: true }),
+    summary: `${adviceFor(component).cause}, down ${hasSla ? "up to" : "about"} ${formatDowntime(downtimeMinutesPerYear)} a year`,
   };
 }
-
-const formatDowntime = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
 
 function describeDependency(context: StructureContext, { node: id, errorRates }: SinglePoint): StructuralFinding {
-  const { design, report, nameOf } = context;
-  const availability = itemById(report.nodes, id)?.availability ?? 1;
+  const { design, report } = context;
+  const metrics = required(itemById(report.nodes, id), "single point of failure");
   const component = itemById(design.nodes, id);
-  const { partitions = 1, availabilityFrom } = component?.metrics ?? {};
-  const journeys = [...errorRates]
-    .map(([journey, errorRate]) => ({ id: journey, errorRate }))
-    .sort((first, second) => second.errorRate - first.errorRate);
-  const affected = formatNameList(
-    journeys.map((journey) =>
-      formatAffectedJourney(itemById(design.journeys, journey.id)?.name ?? journey.id, journey.errorRate),
-    ),
+  const { journeys, ...text } = describeSinglePoint(
+    design,
+    context.nameOf(id),
+    metrics.availability,
+    errorRates,
+    component,
   );
   const outage = missingRedundancyOf(context, id, journeys);
-  const minutesPerYear = outage.downtimeMinutesPerYear;
-  const down = formatDowntime(minutesPerYear);
   return {
+    ...text,
     nodes: [id],
-    budgetImpact: {
-      journeys: errorRates,
-      lost: 1,
-      minutesPerYear: component === undefined ? minutesPerYear : expectedDowntimeMinutes(component.metrics),
-    },
+    budgetImpact: fails(component ? expectedDowntimeMinutes(metrics) : outage.downtimeMinutesPerYear, errorRates),
     title: formatTitle(context, id, outage),
     singlePointOfFailure: outage,
-    evidence: {
-      availability,
-      journeysLost: journeys.length,
-      ...(component && isSetToOne(component) && { instances: 1 }),
-    },
-    impact:
-      component !== undefined && availabilityFrom === "service-level"
-        ? `${component.isSet("promisedAvailability") ? "Its SLA is" : "It's assumed to be a managed service with an SLA of"} ${formatAvailability(availability)} (up to ${down} of downtime per year), and it has no fallback.${component.isSet("promisedAvailability") ? "" : " If you host it yourself, set its MTBF and MTTR."}`
-        : partitions > 1
-          ? `Its ${formatCount(partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. A shard is down for ${down} per year.`
-          : `If it goes down, requests fail for ${affected}. Expect ${down} of downtime per year (${formatAvailability(availability)} availability), plus any maintenance.`,
-    detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
+    evidence: { ...text.evidence, ...(component && isSetToOne(component) && { instances: 1 }) },
     ...adviceFor(component),
-    ...(component === undefined ? {} : redundancyFix(component)),
   };
-}
-
-function describeMissingRedundancy(component: NodeFacts | undefined): string {
-  if (component === undefined) return "No second location";
-  const { availabilityFrom, units, partitions } = component.metrics;
-  if (availabilityFrom === "service-level") return "Managed, no fallback";
-  if (units > 1) return "Needs every instance";
-  return component.store === null && partitions === 1 ? "No spare instance" : "No failover replica";
-}
-
-function adviceFor(component: NodeFacts | undefined): Pick<Finding, "response" | "prevention"> {
-  if (component === undefined) return locationAdvice;
-  if (mayBeBuffered(component))
-    return { ...providerAdvice, prevention: "Have producers buffer messages on disk or in an outbox." };
-  if (component.metrics.availabilityFrom === "service-level") return providerAdvice;
-  if (component.metrics.partitions > 1)
-    return { ...instanceAdvice, prevention: "Replicate each shard, or give its callers a fallback." };
-  return component.store?.oneLost.remedy === "failover" ? replicaAdvice : instanceAdvice;
-}
-
-/** Fractions above this round to 100%. */
-const nearlyAll = 0.995;
-
-function formatAffectedJourney(name: string, fraction: number): string {
-  return fraction > nearlyAll ? name : `${formatPercent(fraction, { digits: 2 })} of ${name}`;
 }
 
 const minTitleFraction = 0.1;
@@ -162,26 +137,26 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
   if (overloaded !== undefined)
     return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
   const offered = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
-  const rateOf = (journey: { readonly id: string }): number =>
-    itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0;
-  const fraction = offered === 0 ? 1 : sumBy(outage.journeys, (each) => each.errorRate * rateOf(each)) / offered;
+  const failing = outage.journeys.map((journey) => ({
+    ...required(itemById(design.journeys, journey.id), "journey"),
+    ...journey,
+  }));
+  const fraction = offered === 0 ? 1 : sumBy(failing, (each) => each.errorRate * each.offeredPerSecond) / offered;
   // A nightly job is named only if nothing busier fails.
-  const busy = outage.journeys.filter((journey) => !isMarginalRate(rateOf(journey), offered));
-  const journeys = busy.length > 0 ? busy : outage.journeys;
+  const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
+  const journeys = busy.length > 0 ? busy : failing;
   const [worst] = journeys;
-  const journeyName = (journey: { readonly id: string }): string =>
-    itemById(design.journeys, journey.id)?.name ?? journey.id;
   const overall = `fails ${fraction > nearlyAll ? "all" : `${formatPercent(fraction, { digits: 2 })} of`} requests`;
   if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
-  const down = journeys.filter(({ errorRate }) => errorRate > nearlyAll).map(journeyName);
+  const down = journeys.filter(({ errorRate }) => errorRate > nearlyAll);
   if (down.length > 0 && down.length < design.journeys.length) {
-    const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : down.join(" and ");
+    const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : listNames(down);
     const failsOthers = journeys.length > down.length && fraction >= minTitleFraction;
     return `${subject} takes down ${listed}${failsOthers ? `, and ${overall}` : ""}`;
   }
   return journeys.length === 1 || fraction < minTitleFraction
-    ? `${subject} fails ${formatAffectedJourney(journeyName(worst), worst.errorRate)}`
+    ? `${subject} fails ${formatAffectedJourney(worst.name, worst.errorRate)}`
     : `${subject} ${overall}`;
 }
 
@@ -190,9 +165,7 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
  */
 const insufficientRedundancy: StructuralRule = {
   id: insufficientRedundancyRuleId,
-  title: "Redundancy doesn't cover one failure",
   waitsForReview: false,
-  firesWhen: "Requests fail after one failure, because what remains is overloaded or doesn't receive them.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures.",
   check: (context) => {
     const { analysis, design } = context;
@@ -206,9 +179,7 @@ const insufficientRedundancy: StructuralRule = {
     );
     return solveOutages(context, outages, (consequence) =>
       // The retry storm rules report a failover that never recovers.
-      consequence.journeys.length > 0 && failsRequests(consequence)
-        ? describeFailingOutage(context, consequence)
-        : null,
+      hasErrors(consequence) ? describeFailingOutage(context, consequence) : null,
     );
   },
 };
@@ -216,7 +187,7 @@ const insufficientRedundancy: StructuralRule = {
 /** Finds the single points of failure that no request waits for. Only the outage table has their backlogs. */
 function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRule["check"] {
   return (context) => {
-    const { analysis, design } = context;
+    const { analysis, resolved, design } = context;
     const outages = listOutages(analysis).filter(({ isLeast, target }) => {
       const node = itemById(design.nodes, target);
       if (!isLeast || node === undefined || !isSubject(node) || node.outageErrorRates.size > 0) return false;
@@ -224,7 +195,7 @@ function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRu
       if (node.store?.oneLost.remedy === "failover" || node.callers.every(({ mode }) => mode === "replication"))
         return false;
       const isBackground = [...upstreamNodes(node)].some(({ metrics }) => metrics.backlog !== null);
-      return isBackground && lacksSpare(analysis.compiled.resolved, target);
+      return isBackground && lacksSpare(resolved, target);
     });
     return solveOutages(context, outages, (consequence) =>
       stallsWork({ ...context, load: design.load }, consequence) ? describeStall(context, consequence) : null,
@@ -232,20 +203,18 @@ function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRu
   };
 }
 
+/** A broker's consumer, or a service that only background work requires, has one instance. */
 const singleConsumer: StructuralRule = {
   id: "structure.single-consumer",
-  title: "Consumer with one instance",
   waitsForReview: false,
-  firesWhen: "A broker's consumer, or a service that only background work requires, has one instance.",
   source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: competing consumers (citation not verified).",
   check: stalledWorkCheck(({ role }) => role === "server"),
 };
 
 function describeStall(context: StructureContext, consequence: Consequence): StructuralFinding {
-  const { analysis, design, report, nameOf } = context;
+  const { resolved, design, report, nameOf } = context;
   const { loss, backlogs } = consequence;
-  const component = itemById(design.nodes, loss.target);
-  if (component === undefined) throw new Error(`Unknown component "${loss.target}"`);
+  const component = required(itemById(design.nodes, loss.target), "stalled component");
   const { id, name, metrics, visits } = component;
   const growthPerSecond = sumBy(backlogs, (backlog) => backlog.growthPerSecond);
   const stalled = backlogs.flatMap(({ node }) => (node === id ? [] : nameOf(node)));
@@ -254,11 +223,7 @@ function describeStall(context: StructureContext, consequence: Consequence): Str
   const outage = missingRedundancyOf(context, id, []);
   return {
     nodes: [id],
-    budgetImpact: {
-      journeys: new Map(visits.map(({ journey, share }) => [journey.id, share])),
-      degraded: 1,
-      minutesPerYear: expectedDowntimeMinutes(metrics),
-    },
+    budgetImpact: degrades(expectedDowntimeMinutes(metrics), requestFractionsOf(visits)),
     ...(isMainWork && isSetToOne(component) && { minSeverity: "medium" }),
     maxSeverity: "medium",
     title: `${formatSubject(name, outage)} ${stalled.length > 0 ? `stalls ${formatNameList(stalled)}` : "stops all processing"}`,
@@ -266,11 +231,10 @@ function describeStall(context: StructureContext, consequence: Consequence): Str
     evidence: { backlogPerHour: Math.round(3600 * growthPerSecond) },
     impact: [
       ...(backlogs.some(({ runsOutOfAttempts }) => runsOutOfAttempts) ? [] : ["Messages wait until it's back."]),
-      ...describeBacklogs(analysis.compiled.resolved.design, consequence),
+      ...describeBacklogs(resolved.design, consequence),
     ].join(" "),
     detection: "The age of the oldest message.",
     ...adviceFor(component),
-    ...redundancyFix(component),
   };
 }
 
@@ -300,7 +264,7 @@ function hasBoundedBacklog({ role, settings }: NodeFacts): boolean {
 }
 
 function describeFailingOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
-  const { analysis, design, report, nameOf } = context;
+  const { resolved, design, report, nameOf } = context;
   const { loss, saturated, moreLoaded, failedPerSecond } = consequence;
   const { target, scope, repairMs } = loss;
   const component = itemById(design.nodes, target);
@@ -319,7 +283,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
   const minutesPerYear =
     scope === "instance" && mtbfHours !== null
       ? failureMinutesPerYear(mtbfHours / (component?.metrics.instances ?? 1), (repairMs ?? 0) / 60_000)
-      : (1 - (itemById(report.nodes, target)?.availability ?? 1)) * minutesPerAverageYear;
+      : downtimeMinutes(itemById(report.nodes, target)?.availability ?? 1);
   const [worst] = overloaded;
   const outage: OutageImpact = {
     unit: scope === "instance" ? "instance" : "component",
@@ -328,11 +292,11 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     downtimeMinutesPerYear: minutesPerYear,
     summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatPercent(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
   };
-  const { design: document } = analysis.compiled.resolved;
+  const { design: document } = resolved;
   return {
-    nodes: [target, ...overloaded.map(({ id }) => id)],
+    nodes: [target, ...overloaded],
     at: [target],
-    budgetImpact: { lost: 1, journeys: new Map(journeys.map(({ id, errorRate }) => [id, errorRate])), minutesPerYear },
+    budgetImpact: fails(minutesPerYear, new Map(journeys.map(({ id, errorRate }) => [id, errorRate]))),
     title: formatTitle(context, target, outage),
     outageUnderLoad: outage,
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
@@ -352,10 +316,10 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
 
 function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   const { id, name, role, settings, metrics } = node;
-  const instances = metrics.instances ?? 1;
+  const instances = instancesOf(node);
   if (role === "cache" && settings["copies"] === 1)
     return {
-      fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicatedCacheSettings(instances) } } },
+      fix: nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances)),
     };
   if (scope !== "instance") return redundancyFix(node);
   // Timeouts or a full queue can fail requests at a count that meets the sizing policy.

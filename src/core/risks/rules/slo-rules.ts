@@ -1,6 +1,8 @@
 import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { downtimeMinutes, fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { allRequestsOf } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
@@ -53,11 +55,10 @@ function defaultBehind({ name, definition, metrics }: NodeFacts, rejects: boolea
   return isTail && !hasTail ? `the default tail latency of ${name}` : null;
 }
 
-const latencyMissed: StructuralRule = {
+/** A latency percentile exceeds its SLO. Failed requests count as too slow. */
+export const latencyMissed: StructuralRule = {
   id: "target.latency-missed",
-  title: "Missed latency SLO",
   waitsForReview: false,
-  firesWhen: "A latency percentile exceeds its SLO. Failed requests count as too slow.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 4: service level objectives.",
   check: ({ report, design, nameOf }) =>
     design.journeys.flatMap(({ id, name, targets, answeredRatio }) => {
@@ -86,7 +87,7 @@ const latencyMissed: StructuralRule = {
             // A missed SLO means that at least the allowed fraction of requests is too slow, so it uses the whole
             // budget.
             budgetImpact: {
-              journeys: new Map([[id, 1]]),
+              journeys: allRequestsOf([id]),
               degraded: 1 - percentile / 100,
               minutesPerYear: minutesPerAverageYear,
             },
@@ -122,19 +123,17 @@ function findLargestCause(
   const cause = maxBy(nodes, (node) => downtimeOf(node, journey));
   if (cause === undefined || downtimeOf(cause, journey) < minCauseFraction * (1 - availability)) return { text: "" };
   const text = ` ${cause.name} causes ${formatDurationMs(downtimeOf(cause, journey) * millisecondsPerYear, { digits })}`;
-  if (cause.metrics.availabilityFrom !== "service-level")
-    return { text: `${text}.`, evidence: { largestCause: cause.id } };
+  if (!isManaged(cause)) return { text: `${text}.`, evidence: { largestCause: cause.id } };
   return {
     text: `${text} if it only meets ${hasAssumedSla(cause) ? "an assumed" : "its"} ${formatAvailability(cause.metrics.availability)} SLA.`,
     evidence: { managedService: cause.id },
   };
 }
 
-const availabilityMissed: StructuralRule = {
+/** Outages and failed requests at the current load exceed the error budget. */
+export const availabilityMissed: StructuralRule = {
   id: "target.availability-missed",
-  title: "Missed availability SLO",
   waitsForReview: false,
-  firesWhen: "Outages and failed requests at the current load exceed the error budget.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 3: error budgets.",
   check: ({ design, report }) =>
     design.journeys.flatMap(({ id, name, availability, answeredRatio }) => {
@@ -162,11 +161,7 @@ const availabilityMissed: StructuralRule = {
         {
           nodes: [],
           at: [id],
-          budgetImpact: {
-            journeys: new Map([[id, 1]]),
-            lost: 1,
-            minutesPerYear: (1 - steadySuccessRatio(journey)) * minutesPerAverageYear,
-          },
+          budgetImpact: fails(downtimeMinutes(steadySuccessRatio(journey)), allRequestsOf([id])),
           ...(isAssumed && ({ maxSeverity: isMarginal ? "low" : "medium" } as const)),
           title: `${name} misses its availability SLO${isAssumed ? " at assumed SLAs and failure rates" : ""}`,
           evidence: { availability, answeredRatio, target: sloTarget, ...cause?.evidence },
@@ -184,5 +179,3 @@ const availabilityMissed: StructuralRule = {
       ];
     }),
 };
-
-export const sloRules: readonly StructuralRule[] = [latencyMissed, availabilityMissed];

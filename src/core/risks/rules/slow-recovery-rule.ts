@@ -8,15 +8,13 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeRecoveryDelay } from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, RecoveryDelay } from "#src/core/what-if/outage-impact-types.ts";
-import { solveOutages } from "../evaluation/solve-outages.ts";
+import { outageImpact, solveOutages } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
 /** Reports the same recovery time as the what-if analysis and the failure drill. */
 export const slowRecoveryRule: StructuralRule = {
   id: slowRecoveryRuleId,
-  title: "Recovery exceeds the RTO",
   waitsForReview: false,
-  firesWhen: "After an outage, a backlog or an open circuit breaker delays full recovery beyond the RTO.",
   source:
     "Bronson et al. 2021, Metastable Failures in Distributed Systems (HotOS); Newell 1982, Applications of Queueing Theory.",
   supersedes: ["database.primary-down", "structure.missing-heartbeat"],
@@ -58,7 +56,7 @@ const preventions: Readonly<Record<NonNullable<RecoveryDelay["by"]> | "requests"
 };
 
 function buildFinding(
-  { analysis, design, report, nameOf }: StructureContext,
+  { resolved, design, report, nameOf }: StructureContext,
   consequence: Consequence,
   rtoMs: number,
 ): StructuralFinding | null {
@@ -83,17 +81,7 @@ function buildFinding(
   return {
     nodes: [outage.target, aftermath.node],
     at: [outage.target],
-    budgetImpact: {
-      ...(failing.length === 0
-        ? { degraded: 1 }
-        : {
-            lost: 1,
-            journeys: new Map(
-              failing.map((journey) => [journey.id, journey.failedPerSecond / journey.offeredPerSecond]),
-            ),
-          }),
-      minutesPerYear: mtbfHours > 0 ? failureMinutesPerYear(mtbfHours, minutes) : 0,
-    },
+    budgetImpact: outageImpact(failing, mtbfHours > 0 ? failureMinutesPerYear(mtbfHours, minutes) : 0),
     title:
       recoveryMs === null
         ? `${slowest} doesn't recover automatically after ${failedName} fails`
@@ -101,7 +89,7 @@ function buildFinding(
     evidence: { outageMs, aftermathMs: aftermath.lastsMs, recoveryMs, recoveryTimeObjectiveMs: rtoMs },
     impact: [
       `${isRepaired ? "The repair" : "Failover"} takes ${formatDurationMs(outageMs)}.`,
-      ...describeRecoveryDelay(analysis.compiled.resolved.design, consequence),
+      ...describeRecoveryDelay(resolved.design, consequence),
     ].join(" "),
     detection: `${slowest} still queues or rejects work after ${name} passes health checks again.`,
     response:

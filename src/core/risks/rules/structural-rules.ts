@@ -1,70 +1,117 @@
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { budgetRule } from "./budget-rule.ts";
-import { callRules } from "./call-rules.ts";
+import { dependencyCycle, noCircuitBreaker, noRateLimit, synchronousChain } from "./call-rules.ts";
 import { cascadeRule } from "./cascade-rule.ts";
 import { changeStreamRule } from "./change-stream-rule.ts";
-import { clusterRules } from "./cluster-rules.ts";
-import { consistencyRules } from "./consistency-rules.ts";
-import { consumerRules } from "./consumer-rules.ts";
-import { contentionRules } from "./contention-rules.ts";
-import { couplingRules } from "./coupling-rules.ts";
+import { evenQuorum, idleConsumers, pushOverload, slowLeaderFailover, unjustified } from "./cluster-rules.ts";
+import { consistencyMismatch, weakQuorum } from "./consistency-rules.ts";
+import { repeatedSideEffect, retriedWrite, stalledConsumer } from "./consumer-rules.ts";
+import { sequentialCalls, sharedDisk } from "./contention-rules.ts";
+import { blockingNotification, partialWrite, requiredFanOut } from "./coupling-rules.ts";
 import { duplicateChargeRule } from "./duplicate-charge-rule.ts";
 import { edgeRules } from "./edge-rules.ts";
-import { efficiencyRules } from "./efficiency-rules.ts";
+import {
+  fixedWindowBurst,
+  lowHitRatioRule,
+  objectStorageInPath,
+  overIndexed,
+  poolSize,
+  writeBehindLoss,
+} from "./efficiency-rules.ts";
 import { ephemeralDataRule } from "./ephemeral-data-rule.ts";
-import { hiddenLimitRules } from "./hidden-limit-rules.ts";
-import { loadRules } from "./load-rules.ts";
+import { batchOnPrimary, coldFallback, coldOrigin, keySkew, unknownQuota } from "./hidden-limit-rules.ts";
+import { highUtilization, nearRateLimit, rejects, saturated } from "./load-rules.ts";
 import { longTimeoutRule } from "./long-timeout-rule.ts";
 import { memoryGrowthRule } from "./memory-growth-rule.ts";
 import { monitoringRule } from "./monitoring-rule.ts";
-import { networkRules } from "./network-rules.ts";
+import { missingEgress, privateIngress, skippedTier } from "./network-rules.ts";
 import { noConsumerRule } from "./no-consumer-rule.ts";
-import { nodeRules } from "./node-rules.ts";
-import { ownershipRules } from "./ownership-rules.ts";
-import { placementRules } from "./placement-rules.ts";
-import { productLimitRules } from "./product-limit-rules.ts";
-import { protectionRules } from "./protection-rules.ts";
+import { retrograde, unusedNode } from "./node-rules.ts";
+import { dualWrite, lockOrder, sharedDatabase } from "./ownership-rules.ts";
+import { exposedStore, recoveryTarget, singleControlPlane, singleZone } from "./placement-rules.ts";
+import { inFlightLimit, runLimit, shortVisibilityTimeout } from "./product-limit-rules.ts";
+import { aggressiveTimeout, authenticationDown, breakerStuck } from "./protection-rules.ts";
 import { reconnectStormRule } from "./reconnect-storm-rule.ts";
-import { rejectionRules } from "./rejection-rules.ts";
-import { replicationRules } from "./replication-rules.ts";
-import { retryRules } from "./retry-rules.ts";
-import { rightSizingRules } from "./right-sizing-rules.ts";
-import { shardRules } from "./shard-rules.ts";
+import { localFiles, overQuota } from "./rejection-rules.ts";
+import { failoverLoss, readAfterWrite, regionalCache, remoteWrites } from "./replication-rules.ts";
+import { activeRetryStorm, potentialRetryStorm } from "./retry-rules.ts";
+import { noMonitoring, prematureIngress } from "./right-sizing-rules.ts";
+import { hotShard, moduloResharding, prematureSharding, scatterGather } from "./shard-rules.ts";
 import { sharedCoordinatorRule } from "./shared-coordinator-rule.ts";
 import { sharedQueueRule } from "./shared-queue-rule.ts";
 import { singlePointRules } from "./single-point-rules.ts";
-import { sloRules } from "./slo-rules.ts";
+import { availabilityMissed, latencyMissed } from "./slo-rules.ts";
 import { slowRecoveryRule } from "./slow-recovery-rule.ts";
-import { storeSettingRules } from "./store-setting-rules.ts";
+import { bloomHashes, dirtyReads, hiddenShards } from "./store-setting-rules.ts";
 import { survivorOverloadRule } from "./survivor-overload-rule.ts";
 import { transactionRule } from "./transaction-rule.ts";
 import { unboundedLoopRule } from "./unbounded-loop-rule.ts";
+import { zoneOutageRule } from "./zone-outage-rule.ts";
 
 export const structuralRules: readonly StructuralRule[] = [
   unboundedLoopRule,
-  ...loadRules,
-  ...sloRules,
+  saturated,
+  rejects,
+  highUtilization,
+  nearRateLimit,
+  latencyMissed,
+  availabilityMissed,
   budgetRule,
   ...singlePointRules,
-  ...nodeRules,
+  retrograde,
+  unusedNode,
   noConsumerRule,
   ...edgeRules,
-  ...retryRules,
-  ...shardRules,
-  ...placementRules,
-  ...clusterRules,
-  ...efficiencyRules,
-  ...consistencyRules,
-  ...callRules,
-  ...protectionRules,
+  potentialRetryStorm,
+  activeRetryStorm,
+  hotShard,
+  scatterGather,
+  moduloResharding,
+  prematureSharding,
+  singleZone,
+  zoneOutageRule,
+  recoveryTarget,
+  exposedStore,
+  singleControlPlane,
+  evenQuorum,
+  slowLeaderFailover,
+  idleConsumers,
+  pushOverload,
+  unjustified,
+  lowHitRatioRule,
+  writeBehindLoss,
+  objectStorageInPath,
+  fixedWindowBurst,
+  overIndexed,
+  poolSize,
+  weakQuorum,
+  consistencyMismatch,
+  synchronousChain,
+  dependencyCycle,
+  noCircuitBreaker,
+  noRateLimit,
+  breakerStuck,
+  aggressiveTimeout,
+  authenticationDown,
   cascadeRule,
-  ...rejectionRules,
-  ...productLimitRules,
-  ...ownershipRules,
-  ...contentionRules,
-  ...networkRules,
-  ...rightSizingRules,
-  ...storeSettingRules,
+  localFiles,
+  overQuota,
+  runLimit,
+  shortVisibilityTimeout,
+  inFlightLimit,
+  sharedDatabase,
+  dualWrite,
+  lockOrder,
+  sequentialCalls,
+  sharedDisk,
+  privateIngress,
+  missingEgress,
+  skippedTier,
+  prematureIngress,
+  noMonitoring,
+  hiddenShards,
+  dirtyReads,
+  bloomHashes,
   survivorOverloadRule,
   longTimeoutRule,
   transactionRule,
@@ -77,8 +124,19 @@ export const structuralRules: readonly StructuralRule[] = [
   memoryGrowthRule,
   changeStreamRule,
   reconnectStormRule,
-  ...couplingRules,
-  ...replicationRules,
-  ...consumerRules,
-  ...hiddenLimitRules,
+  partialWrite,
+  requiredFanOut,
+  blockingNotification,
+  readAfterWrite,
+  failoverLoss,
+  remoteWrites,
+  regionalCache,
+  stalledConsumer,
+  repeatedSideEffect,
+  retriedWrite,
+  unknownQuota,
+  coldFallback,
+  coldOrigin,
+  keySkew,
+  batchOnPrimary,
 ];

@@ -1,9 +1,12 @@
+import { maxInstancesOf } from "#src/core/component-api/rules/connection-pools.ts";
 import {
+  fails,
   failureMinutesPerYear,
   minutesAboveLoad,
   minutesToShedLoad,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import { instancesOf, isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { recommendInstances, rounding } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -22,15 +25,13 @@ const offlineFraction = 0.1;
 
 const offlineCountOf = (instances: number): number => Math.max(1, Math.floor(instances * offlineFraction));
 
+/** Losing one instance, or 10% of a large fleet, saturates the remaining instances. */
 export const survivorOverloadRule: StructuralRule = {
   id: "structure.survivors-overloaded",
-  title: "No headroom for an instance failure",
-  waitsForReview: true,
-  firesWhen: "Losing one instance, or 10% of a large fleet, saturates the remaining instances.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures, server overload.",
   check: (context) => {
     const pools = context.design.nodes.filter((node) => {
-      const [instances, utilization] = [node.metrics.instances ?? 1, node.metrics.demandUtilization];
+      const [instances, utilization] = [instancesOf(node), node.metrics.demandUtilization];
       return instances > 1 && utilization * instances >= instances - offlineCountOf(instances) && isFixedSizePool(node);
     });
     return searchIfNeeded(pools.map((node) => () => describeOverload(context, node)));
@@ -39,7 +40,7 @@ export const survivorOverloadRule: StructuralRule = {
 
 function describeOverload({ analysis, catalog, report }: StructureContext, node: NodeFacts): StructuralFinding | null {
   const { id, name, metrics } = node;
-  const [instances, utilization] = [metrics.instances ?? 1, metrics.demandUtilization];
+  const [instances, utilization] = [instancesOf(node), metrics.demandUtilization];
   const offline = offlineCountOf(instances);
   // An instance's capacity can depend on the load on its callees, so solve the outage as the what-if analysis does.
   const outage = evaluateEffects(analysis, catalog, [{ type: "down", target: id, amount: offline }], report.load);
@@ -53,7 +54,7 @@ function describeOverload({ analysis, catalog, report }: StructureContext, node:
   const neededInstances = metrics.instancesRecommended ?? recommendInstances(utilization * instances);
   return {
     nodes: [id],
-    budgetImpact: { lost: 1, minutesPerYear },
+    budgetImpact: fails(minutesPerYear),
     title: `Losing ${formatCount(offline)} of the ${formatCount(instances)} instances of ${name} overloads the rest`,
     evidence: { instances, instancesAway: offline, utilization, utilizationOfSurvivors: survivorUtilization },
     impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Each instance that then fails shifts its load to the others, until all of them are down.`,
@@ -66,18 +67,19 @@ function describeOverload({ analysis, catalog, report }: StructureContext, node:
 
 function oneInstanceDownMinutes(node: NodeFacts): number {
   const mtbfHours = numericSetting(node, "mtbfHours") ?? Number.POSITIVE_INFINITY;
-  return failureMinutesPerYear(mtbfHours / (node.metrics.instances ?? 1), numericSetting(node, "mttrMinutes") ?? 0);
+  return failureMinutesPerYear(mtbfHours / instancesOf(node), numericSetting(node, "mttrMinutes") ?? 0);
 }
 
 /** Whether the instances are interchangeable, serve synchronous requests, and have no autoscaling or rate limit. */
-function isFixedSizePool({ role, metrics, settings, callers }: NodeFacts): boolean {
+function isFixedSizePool(node: NodeFacts): boolean {
+  const { saturated, backlog, rateLimit } = node.metrics;
   return (
-    (role === "server" || role === "router") &&
-    !metrics.saturated &&
-    metrics.backlog === null &&
-    metrics.rateLimit === null &&
-    metrics.availabilityFrom === "failures-and-repairs" &&
-    (numericSetting({ settings }, "maxInstances") ?? 0) <= (metrics.instances ?? 1) &&
-    callers.some(({ mode }) => mode === "synchronous")
+    (node.role === "server" || node.role === "router") &&
+    !saturated &&
+    backlog === null &&
+    rateLimit === null &&
+    isSelfHosted(node) &&
+    maxInstancesOf(node) <= instancesOf(node) &&
+    node.callers.some(({ mode }) => mode === "synchronous")
   );
 }

@@ -1,6 +1,6 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
-import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { downstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
+import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { downstreamNodes, isActiveSyncCall } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { listedCalls } from "#src/core/design/route.ts";
@@ -11,11 +11,9 @@ import type { StructuralFinding, StructuralRule } from "../evaluation/structural
 /** A call that takes this long on average keeps a connection for many times longer than a typical query does. */
 const slowCallMs = 100;
 
+/** A call that takes at least 100 ms or reaches a third party is ordered inside a transaction. */
 export const transactionRule: StructuralRule = {
   id: "structure.call-in-transaction",
-  title: "Slow or external call inside a transaction",
-  waitsForReview: true,
-  firesWhen: "A call that takes at least 100 ms or reaches a third party is ordered inside a transaction.",
   source: "Little 1961: connections in use = transaction rate × time per transaction.",
   check: ({ design }) =>
     design.nodes.flatMap((node) => {
@@ -26,7 +24,7 @@ export const transactionRule: StructuralRule = {
 };
 
 function checkJourney(callees: readonly CallFacts[]): readonly StructuralFinding[] {
-  const calls = callees.filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0);
+  const calls = callees.filter(isActiveSyncCall);
   return calls.flatMap((call) => {
     // A service can't be the target of a transaction, so the setting means that the caller has one open.
     if (call.transaction && (call.to.role === "external" || applicationServers.has(call.to.kind))) {
@@ -57,10 +55,10 @@ function checkCall(call: CallFacts, first: CallFacts, edit: DesignEdit): Structu
   const connections = (callsPerSecond * callMs) / 1000;
   const isSteady = Number.isFinite(callMs);
   return {
-    nodes: [from.id, to.id],
+    nodes: [from, to],
     edges: [id],
     minSeverity: "medium",
-    budgetImpact: { lost: 1, minutesPerYear: hangMinutesPerYear },
+    budgetImpact: fails(hangMinutesPerYear),
     title: `${from.name} calls ${to.name} inside a transaction`,
     evidence: { callMs: isSteady ? callMs : null, idleConnections: isSteady ? connections : null },
     impact: `${isSteady ? `Each call adds ${formatDurationMs(callMs)} to the transaction, which keeps ${formatNumber(connections)} connections to ${first.to.name} idle on average. ` : ""}If ${to.name} slows down, transactions keep their connections and locks, and unrelated queries wait.`,
@@ -96,7 +94,7 @@ function meanCallMs({ to, networkMs }: CallFacts, seen: Set<CallFacts["to"]>): n
   seen.add(to);
   const { residenceMs, arrivalsPerSecond } = to.metrics;
   return to.callees
-    .filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0)
+    .filter(isActiveSyncCall)
     .reduce(
       (sum, next) => sum + (meanCallMs(next, seen) * next.callsPerSecond) / arrivalsPerSecond,
       networkMs + (residenceMs.mean ?? Number.POSITIVE_INFINITY),

@@ -1,15 +1,15 @@
-import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { allRequestsOf, edgeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { unboundedLoopRuleId } from "../classify-risk.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
+/** Each loop iteration makes at least as many calls as the previous one, and no connection ends the loop. */
 export const unboundedLoopRule: StructuralRule = {
   id: unboundedLoopRuleId,
-  title: "Unbounded call loop",
   waitsForReview: false,
-  firesWhen: "Each loop iteration makes at least as many calls as the previous one, and no connection ends the loop.",
   source: "Jackson 1957, Operations Research 5(4): every request must eventually leave an open network.",
   check: ({ analysis, design, report, nameOf }) =>
     analysis.compiled.unboundedLoops.flatMap((closing) => {
@@ -28,11 +28,7 @@ export const unboundedLoopRule: StructuralRule = {
           nodes: [source, target],
           edges,
           // Any traffic that enters the loop eventually uses all of its capacity.
-          budgetImpact: {
-            journeys: new Map(visits.map(({ journey }) => [journey.id, 1])),
-            lost: 1,
-            minutesPerYear: minutesPerAverageYear,
-          },
+          budgetImpact: fails(minutesPerAverageYear, allRequestsOf(visits.map(({ journey }) => journey))),
           title: `${connection} creates an infinite loop`,
           evidence: { closingConnections: closing.length, callsPerSecond },
           impact: `Each iteration causes at least as many calls as the previous one, so load grows without bound. The metrics count only one iteration, in which ${formatRateOf(callsPerSecond, "calls")} loop back through ${connectionNames}.`,
@@ -40,10 +36,7 @@ export const unboundedLoopRule: StructuralRule = {
           response: `Pause the calls from ${nameOf(source)} to ${nameOf(target)}.`,
           prevention:
             "Skip work that's already done, or limit the number of hops. If the connection only shows a response, select Display only.",
-          fix: {
-            title: `End the loop at ${connectionNames}`,
-            edit: { edgeSettings: Object.fromEntries(edges.map((id) => [id, { endsLoop: true }])) },
-          },
+          fix: edgeFix(`End the loop at ${connectionNames}`, edges, { endsLoop: true }),
         },
       ];
     }),

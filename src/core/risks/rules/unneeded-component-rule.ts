@@ -1,9 +1,11 @@
 import { callsOnMiss } from "#src/core/component-api/rules/cache/cache-helpers.ts";
 import { type KindRule, solveWhatIf } from "#src/core/component-api/rules/failure-rule.ts";
+import { findTightestSlo, isMet, latencySlosOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMoney,
@@ -28,7 +30,6 @@ const applicationCacheKinds: ReadonlySet<string> = new Set(["cache", "query-cach
 export const unneededComponentRule: KindRule = {
   id: "structure.unneeded-component",
   title: "Unnecessary component",
-  waitsForReview: true,
   firesWhen:
     "Without a cache or a single-instance internal load balancer, all latency SLOs are met with 2× headroom through the planning horizon.",
   source: "Beck 1999, Extreme Programming Explained: simple design.",
@@ -40,8 +41,12 @@ export const unneededComponentRule: KindRule = {
     // Without a latency SLO, there's no way to tell whether the design is fast enough.
     if (readers.length === 0 || !readers.every(meetsLatencySlos) || masksOriginOutages(node, design)) return null;
     const without = yield* solveWhatIf({ without: node.id });
-    const tightest = without === null ? null : findTightestSlo(journeys, without);
-    if (without === null || tightest === null) return null;
+    if (without === null || journeys.some((journey) => failsMore(journey, without))) return null;
+    const tightest = findTightestSlo(
+      latencySlosOf(node.visits),
+      ({ journey, percentile }) => without.journey(journey.id)?.latencyMs(percentile) ?? null,
+    );
+    if (tightest === undefined || tightest.isMissed) return null;
     const busiest = findBusiestAfterRemoval(node, design, without);
     if (busiest.utilization > maxUtilizationAfterRemoval / growthFactorOf(design) || !without.meetsLimits())
       return null;
@@ -49,7 +54,6 @@ export const unneededComponentRule: KindRule = {
     const { monthlyCost } = node.metrics;
     return {
       title: `All SLOs are met without ${node.name}`,
-      budgetImpact: { minutesPerYear: 0 },
       evidence: {
         percentile,
         latencyMs: actualMs,
@@ -61,7 +65,6 @@ export const unneededComponentRule: KindRule = {
       },
       impact: `The p${formatNumber(percentile)} latency of ${journey.name} would go from ${formatLatencyChange(actualMs, afterMs, [{ ms }]).join(" to ")} (SLO: ${formatDurationMs(ms)}). ${busiest.node.name} would run at ${formatUtilization(busiest.utilization)} utilization. ${node.name} ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)}/month and `}can fail${node.role === "cache" ? " or serve stale data" : ""}.`,
       detection: `In a test without it, ${busiest.node.name} stays below ${formatPercent(utilizationTarget)} utilization.`,
-      response: "No immediate action is needed.",
       prevention: `Remove it until ${busiest.node.name} or the SLO requires it, or document its other purpose${node.role === "cache" ? `, such as serving reads while ${busiest.node.name} is down` : ""}.`,
     };
   },
@@ -111,53 +114,22 @@ function masksOriginOutages(node: NodeFacts, { requirements }: DesignFacts): boo
 }
 
 function meetsLatencySlos({ targets }: JourneyFacts): boolean {
-  return targets.length > 0 && targets.every(({ actualMs, ms }) => actualMs !== null && actualMs <= ms);
+  return targets.length > 0 && targets.every(isMet);
 }
 
-interface SloMargin {
-  readonly journey: JourneyFacts;
-  readonly percentile: number;
-  readonly ms: number;
-  readonly actualMs: number | null;
-  readonly afterMs: number;
-}
-
-/**
- * Returns the latency SLO with the smallest margin after the removal. Returns null if an SLO is missed or more requests
- * fail.
- */
-function findTightestSlo(journeys: readonly JourneyFacts[], without: ChangedDesign): SloMargin | null {
-  let tightest: SloMargin | null = null;
-  for (const journey of journeys) {
-    const after = without.journey(journey.id);
-    const successRatio = journey.completedPerSecond / journey.offeredPerSecond;
-    if (after === null || after.completedPerSecond / after.offeredPerSecond < successRatio - 1e-6) return null;
-    for (const { percentile, ms, actualMs } of journey.targets) {
-      const afterMs = after.latencyMs(percentile);
-      if (afterMs === null || afterMs > ms) return null;
-      if (tightest === null || afterMs / ms > tightest.afterMs / tightest.ms)
-        tightest = { journey, percentile, ms, actualMs, afterMs };
-    }
-  }
-  return tightest;
-}
-
-interface NodeUtilization {
-  readonly node: NodeFacts;
-  readonly utilization: number;
+function failsMore({ id, completedPerSecond, offeredPerSecond }: JourneyFacts, without: ChangedDesign): boolean {
+  const after = without.journey(id);
+  return (
+    after === null || after.completedPerSecond / after.offeredPerSecond < completedPerSecond / offeredPerSecond - 1e-6
+  );
 }
 
 /** Returns the busiest component whose load rises after the removal, or the first callee if there is none. */
-function findBusiestAfterRemoval(node: NodeFacts, { nodes }: DesignFacts, without: ChangedDesign): NodeUtilization {
-  const withUtilization = (other: NodeFacts): NodeUtilization => ({
-    node: other,
-    utilization: without.node(other.id)?.demandUtilization ?? 0,
-  });
-  return nodes
-    .map(withUtilization)
-    .filter(({ node: { metrics }, utilization }) => utilization > metrics.demandUtilization + minUtilizationIncrease)
-    .reduce(
-      (highest, other) => (other.utilization > highest.utilization ? other : highest),
-      withUtilization(node.callees[0]?.to ?? node),
-    );
+function findBusiestAfterRemoval(node: NodeFacts, { nodes }: DesignFacts, without: ChangedDesign) {
+  const utilizationOf = ({ id }: NodeFacts): number => without.node(id)?.demandUtilization ?? 0;
+  const loaded = nodes.filter(
+    (other) => utilizationOf(other) > other.metrics.demandUtilization + minUtilizationIncrease,
+  );
+  const busiest = maxBy([node.callees[0]?.to ?? node, ...loaded], utilizationOf) ?? node;
+  return { node: busiest, utilization: utilizationOf(busiest) };
 }

@@ -2,8 +2,9 @@ import { zoneFailures } from "#src/core/compile/results/availability/zone-failur
 import { threeReplicasFix } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, redundancyFix } from "#src/core/component-api/rules/fixes.ts";
+import { isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { descending, sumBy, unique } from "#src/core/util/collections.ts";
@@ -12,16 +13,12 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import {
-  describeLoadImpact,
-  describeZoneLosses,
-  failsRequests,
-  isListedAsDown,
-} from "#src/core/what-if/format-what-if.ts";
+import { describeLoadImpact, describeZoneLosses, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { soleFailureRates, withRankedLosses } from "#src/core/what-if/sole-failure-rates.ts";
 import { zoneOutageRuleId } from "../classify-risk.ts";
+import { hasErrors, outageImpact } from "../evaluation/solve-outages.ts";
 import type {
   StructuralFinding,
   StructuralRule,
@@ -29,20 +26,18 @@ import type {
   StructureContext,
 } from "../evaluation/structural-rule.ts";
 
+/** A zone count is set, and a zone outage takes down a component or overloads the instances that remain. */
 export const zoneOutageRule: StructuralRule = {
   id: zoneOutageRuleId,
-  title: "Zone outage fails requests or delays messages",
   waitsForReview: false,
-  firesWhen: "A zone count is set, and a zone outage takes down a component or overloads the instances that remain.",
   source: "Barroso, Hölzle, and Ranganathan 2018, The Datacenter as a Computer, ch. 7: failure domains.",
-  check: (context) => (context.analysis.compiled.resolved.placements === undefined ? [] : findWorstZones(context)),
+  check: (context) => (context.resolved.placements === undefined ? [] : findWorstZones(context)),
 };
 
 /** Reports the first zone of each region whose outage fails requests, or else delays messages. Earlier zones have more machines. */
 function* findWorstZones(context: StructureContext): StructuralSearch {
   yield;
-  const { analysis, catalog, report } = context;
-  const { resolved } = analysis.compiled;
+  const { analysis, resolved, catalog, report } = context;
   const baseline = computeBaseline(analysis, catalog, report.load, report);
   const found = new Map<string | undefined, StructuralFinding>();
   const delayed: typeof found = new Map();
@@ -60,13 +55,8 @@ function* findWorstZones(context: StructureContext): StructuralSearch {
   return [...new Map([...delayed, ...found]).values()];
 }
 
-function hasErrors(consequence: Consequence): boolean {
-  return consequence.journeys.length > 0 && failsRequests(consequence);
-}
-
 function describeZoneOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
-  const { analysis, catalog, design, report, nameOf } = context;
-  const { resolved } = analysis.compiled;
+  const { analysis, resolved, catalog, design, report, nameOf } = context;
   const { loss, journeys, saturated, failedPerSecond } = consequence;
   const isFailing = hasErrors(consequence);
   const losses = (loss.zoneLosses ?? []).filter(({ node }) => !isDerivedId(node));
@@ -93,19 +83,14 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
   const count = (verb === "takes down" ? down : alike).length;
-  const subject = alike.length > 2 ? `${count} components` : formatNameList(alike.map(({ name }) => name));
+  const subject = alike.length > 2 ? `${count} components` : listNames(alike);
   return {
-    nodes: causes.map(({ id }) => id),
+    nodes: causes,
     at: [loss.target],
-    budgetImpact: {
-      ...(isFailing
-        ? {
-            lost: 1,
-            journeys: new Map(journeys.map((each) => [each.id, each.failedPerSecond / each.offeredPerSecond])),
-          }
-        : { degraded: 1 }),
-      minutesPerYear: zoneFailures(resolved, loss.target).unavailability * minutesPerAverageYear,
-    },
+    budgetImpact: outageImpact(
+      isFailing ? journeys : [],
+      zoneFailures(resolved, loss.target).unavailability * minutesPerAverageYear,
+    ),
     title: `A zone outage ${worst === undefined ? (isFailing ? "fails requests" : "delays messages") : `${verb} ${subject}`}`,
     ...(!isFailing && { maxSeverity: "medium" }),
     evidence: { failedPerSecond },
@@ -132,12 +117,11 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
 /** With two zones, one has the majority of a quorum, and each needs the capacity for all traffic. */
 const recommendedZones = 3;
 
-function survivingSettings({ analysis }: StructureContext, node: NodeFacts, isStopped: boolean): Settings {
-  const { placements, nodeById } = analysis.compiled.resolved;
-  const copies = node.settings["messageCopies"];
-  const messageCopies = typeof copies === "number" ? copies : null;
+function survivingSettings({ resolved }: StructureContext, node: NodeFacts, isStopped: boolean): Settings {
+  const { placements, nodeById } = resolved;
+  const messageCopies = numericSetting(node, "messageCopies");
   // A broker's extra instance has none of the messages, unless they're replicated to a majority.
-  const needsQuorum = copies !== undefined && node.metrics.availabilityFrom === "failures-and-repairs";
+  const needsQuorum = "messageCopies" in node.settings && isSelfHosted(node);
   const survive = needsQuorum ? () => threeReplicasFix(node, { messageCopies }) : redundancyFix;
   const { fix } = isStopped ? survive(node) : addInstancesFix(node);
   const zones = placements?.get(nodeById.get(node.id)?.index ?? -1)?.zones.length ?? recommendedZones;

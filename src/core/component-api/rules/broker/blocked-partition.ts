@@ -1,29 +1,23 @@
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
-
-/** Estimate: one poison message per year, found and skipped within a day. */
-const poisonMinutesPerYear = 1440;
+import { hasDeadLetterQueue, poisonMinutesPerYear } from "./poison-message.ts";
 
 export const blockedPartitionRule: FailureRule<BrokerRuleSettings & { readonly partitions: number }> = {
   id: "stream.poison",
   title: "Partition blocked by a poison message",
-  waitsForReview: true,
   firesWhen: "A stream consumer has no dead-letter queue.",
   source: "Kreps, Narkhede, and Rao 2011, Kafka (NetDB): consumers read a partition by offset.",
   check({ node, settings: { partitions, deliveryGuarantee } }) {
     if (deliveryGuarantee === "at-most-once") return null;
     return consumersOf(node)
       .map(({ to }) => to)
-      .filter(
-        ({ role, callees }) =>
-          role !== "broker" && role !== "store" && callees.every(({ to }) => to.kind !== "dead-letter-queue"),
-      )
+      .filter((consumer) => consumer.role !== "broker" && consumer.role !== "store" && !hasDeadLetterQueue(consumer))
       .map(
         (consumer): Finding => ({
           title: `A poison message can block a partition in ${consumer.name}`,
           topic: "poison-messages",
-          nodes: [consumer.id],
+          nodes: [consumer],
           budgetImpact: { degraded: 1 / partitions, minutesPerYear: poisonMinutesPerYear },
           evidence: { partitions, shareHeldUp: 1 / partitions },
           impact: `${consumer.name} reads each of ${formatCount(partitions)} partitions in order. A message that always fails blocks ${formatPercent(1 / partitions)} of messages until an operator skips it.`,

@@ -1,6 +1,7 @@
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { instancesOf, isSelfHosted } from "../node-queries.ts";
 import { type BrokerRuleSettings, threeReplicasFix } from "./broker-helpers.ts";
 
 export const brokerDownRule: FailureRule<BrokerRuleSettings> = {
@@ -9,11 +10,10 @@ export const brokerDownRule: FailureRule<BrokerRuleSettings> = {
   waitsForReview: false,
   firesWhen: "The broker runs on one machine or stores fewer than three replicas of each message.",
   source: "Kreps, Narkhede, and Rao 2011, Kafka (NetDB); Apache Kafka documentation: replication.",
-  supersedes: ["structure.single-point-of-failure"],
   check({ node, settings }) {
     const { name, metrics } = node;
-    if (metrics.availabilityFrom !== "failures-and-repairs") return null;
-    const machines = metrics.instances ?? 1;
+    if (!isSelfHosted(node)) return null;
+    const machines = instancesOf(node);
     const replicas = Math.min(settings.messageCopies ?? (machines > 1 ? 3 : 1), machines);
     if (replicas >= 3) return null;
     const isAssumed = node.definition.guessed !== undefined && !node.isSet("instances");

@@ -1,6 +1,8 @@
 import type { Finding } from "../failure-rule.ts";
 import { setInstancesFix } from "../fixes.ts";
+import { instancesOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 export interface BrokerRuleSettings {
   readonly deliveryGuarantee: "at-most-once" | "at-least-once" | "exactly-once";
@@ -25,9 +27,9 @@ export function threeReplicasFix(
   node: NodeFacts,
   { messageCopies }: Pick<BrokerRuleSettings, "messageCopies">,
 ): Pick<Finding, "fix"> {
-  const machines = Math.max(3, node.metrics.instances ?? 1);
-  const { fix } = setInstancesFix(node, machines);
-  if (fix === undefined || messageCopies === null || messageCopies >= 3) return fix === undefined ? {} : { fix };
+  const machines = Math.max(3, instancesOf(node));
+  const scaled = setInstancesFix(node, machines);
+  if (scaled.fix === undefined || (messageCopies ?? 3) >= 3) return scaled;
   const settings = { instances: machines, messageCopies: 3 };
-  return { fix: { title: "Store three replicas of each message", edit: { nodeSettings: { [node.id]: settings } } } };
+  return { fix: nodeFix("Store three replicas of each message", node, settings) };
 }

@@ -10,7 +10,6 @@ const maxDrainMs = 3_600_000;
 export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.consumer-lag",
   title: "Consumer lag",
-  waitsForReview: true,
   firesWhen:
     "Consumers need more than an hour to catch up after a one-minute outage, or fall behind without being overloaded themselves.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: slow consumers.",
@@ -32,7 +31,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
           title: isBacklogGrowing
             ? `${to.name} can't keep up with ${node.name}`
             : `${to.name} is slow to drain a backlog in ${node.name}`,
-          nodes: [to.id],
+          nodes: [to],
           budgetImpact: {
             degraded: cause === undefined ? 1 : 0,
             minutesPerYear: isBacklogGrowing ? minutesPerAverageYear : (outageMinute.drainMs ?? 0) / 60_000,

@@ -1,12 +1,12 @@
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { failureMinutesPerYear, minutesPerAverageYear } from "../failure-impact.ts";
+import { fails, failsConstantly, failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { type BrokerRuleSettings, consumersOf, threeReplicasFix } from "./broker-helpers.ts";
 
 export const messageLossRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.message-loss",
   title: "Message loss",
-  waitsForReview: true,
   firesWhen:
     "Delivery is at most once, messages are dropped during a one-hour consumer outage, or messages aren't replicated.",
   source:
@@ -21,17 +21,14 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
       const lostRatio = Math.max(settings.lostRatio, consumerFailures);
       return {
         title: `${name} doesn't redeliver lost messages`,
-        budgetImpact: { lost: lostRatio, minutesPerYear: minutesPerAverageYear },
+        budgetImpact: failsConstantly(lostRatio),
         evidence: { messagesPerSecond: perSecond, lostRatio, lostPerSecond: perSecond * lostRatio },
         impact: `${formatPercent(lostRatio)} of messages (${formatRateOf(perSecond * lostRatio, "messages")}) are lost in transit or when a consumer fails while processing them.`,
         detection: "Hourly difference between messages published and messages processed.",
         response: "Republish the missing messages from the producer's log.",
         prevention:
           "Use at-least-once delivery with idempotent consumers. This may require a different feature: JetStream instead of core NATS, Redis Streams instead of Redis pub/sub, or a processing list for a Redis list.",
-        fix: {
-          title: "Use at-least-once delivery",
-          edit: { nodeSettings: { [node.id]: { deliveryGuarantee: "at-least-once" } } },
-        },
+        fix: nodeFix("Use at-least-once delivery", node, { deliveryGuarantee: "at-least-once" }),
       };
     }
     const keptMs = Math.min(
@@ -41,7 +38,7 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
       const lost = perSecond * ((3_600_000 - keptMs) / 1000);
       return {
         title: `${name} can drop unread messages`,
-        budgetImpact: { lost: 1, minutesPerYear: (3_600_000 - keptMs) / 60_000 },
+        budgetImpact: fails((3_600_000 - keptMs) / 60_000),
         evidence: { keptMs, messagesPerSecond: perSecond, lostInAnHourWithoutConsumers: lost },
         impact: `If consumers stop, the broker starts dropping messages after ${formatDurationMs(keptMs)}. A one-hour outage loses ${formatCount(Math.round(lost))} messages.`,
         detection: `Oldest message age above ${formatDurationMs(keptMs / 2)}.`,
@@ -53,7 +50,7 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
     if (settings.messageCopies !== 1) return isOverflowUnknown ? { needs: ["whenFull"] } : null;
     return {
       title: `${name} doesn't replicate messages`,
-      budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(settings.mtbfHours, settings.mttrMinutes) },
+      budgetImpact: fails(failureMinutesPerYear(settings.mtbfHours, settings.mttrMinutes)),
       evidence: { messageCopies: 1, messagesPerSecond: perSecond, repairMinutes: settings.mttrMinutes },
       impact: `If a machine fails, its messages are lost, and ${formatRateOf(perSecond, "messages")} can't be published until it recovers.`,
       detection: `Health checks on ${name} machines.`,

@@ -1,6 +1,6 @@
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { formatBytes, formatRateOf } from "#src/core/util/format.ts";
-import { minutesPerAverageYear } from "../failure-impact.ts";
+import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import type { BrokerRuleSettings } from "./broker-helpers.ts";
 
@@ -18,9 +18,9 @@ export const messageSizeRule: FailureRule<BrokerRuleSettings> = {
       .map(
         ({ id, from, payloadBytes, callsPerSecond }): Finding => ({
           title: `${node.name} rejects oversized messages from ${from.name}`,
-          nodes: [from.id],
+          nodes: [from],
           edges: [id],
-          budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
+          budgetImpact: failsConstantly(),
           evidence: { messageBytes: payloadBytes, maxMessageBytes, refusedPerSecond: callsPerSecond },
           impact: `Messages are ${formatBytes(payloadBytes)}, but the limit is ${formatBytes(maxMessageBytes)}. The broker rejects ${formatRateOf(callsPerSecond, "messages")}.`,
           detection: `Message size errors from ${node.name}.`,

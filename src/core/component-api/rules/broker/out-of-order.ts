@@ -2,12 +2,12 @@ import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { totalConcurrencyOf } from "../node-queries.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
 
 export const outOfOrderRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.out-of-order",
   title: "Out-of-order messages",
-  waitsForReview: true,
   firesWhen: "Message order is required, but messages are processed concurrently without an ordering key.",
   source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: competing consumers, resequencer.",
   check({ node, settings }) {
@@ -21,7 +21,7 @@ export const outOfOrderRule: FailureRule<BrokerRuleSettings> = {
       const pairsPerSecond = to.metrics.completedPerSecond * overlapProbability;
       return {
         title: `${to.name} can process messages from ${node.name} out of order`,
-        nodes: [to.id],
+        nodes: [to],
         budgetImpact: { lost: 0, degraded: overlapProbability, minutesPerYear: minutesPerAverageYear },
         evidence: { workers, messagesPerSecond: to.metrics.completedPerSecond, pairsAtRiskPerSecond: pairsPerSecond },
         impact: `The consumer processes ${formatCount(workers)} messages concurrently, so up to ${formatRateOf(pairsPerSecond, "messages")} can finish out of order.`,
@@ -29,10 +29,7 @@ export const outOfOrderRule: FailureRule<BrokerRuleSettings> = {
         response: "Process one message at a time until order is restored.",
         prevention:
           "Use per-key ordering: a message group, session, ordering key, or single active consumer, depending on the product. Alternatively, partition a stream by key, or use sequence numbers to skip old messages.",
-        fix: {
-          title: "Enable per-key ordering",
-          edit: { nodeSettings: { [node.id]: { orderKey: "kept" } } },
-        },
+        fix: nodeFix("Enable per-key ordering", node, { orderKey: "kept" }),
       };
     });
   },

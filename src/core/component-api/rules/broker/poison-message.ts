@@ -1,16 +1,16 @@
 import { formatCount } from "#src/core/util/format.ts";
 import type { FailureRule } from "../failure-rule.ts";
-import { totalConcurrencyOf } from "../node-queries.ts";
+import { isManaged, totalConcurrencyOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
 
 /** Estimate: one poison message per year, found and removed within a day. One in ten crashes its consumer. */
-const poisonMinutesPerYear = 1440;
+export const poisonMinutesPerYear = 1440;
 
 export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.poison",
   title: "Poison message redelivered forever",
-  waitsForReview: true,
   firesWhen:
     "Redelivery is unlimited. Even a consumer that dead-letters failures gets back any message that crashes it.",
   source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: dead letter channel.",
@@ -18,7 +18,7 @@ export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
     const { maxReceives } = node.settings;
     if (settings.deliveryGuarantee === "at-most-once" || maxReceives !== null) return null;
     // A managed topic retries a delivery only for a limited time.
-    if (node.kind === "pub-sub" && node.metrics.availabilityFrom === "service-level") return null;
+    if (node.kind === "pub-sub" && isManaged(node)) return null;
     const consumers = consumersOf(node)
       .map(({ to }) => to)
       // A downstream broker accepts any message, so it can't be poisoned.
@@ -39,7 +39,7 @@ export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
         ? `${node.name} endlessly redelivers messages that crash ${worst.name}`
         : `${node.name} endlessly redelivers poison messages`,
       topic: "poison-messages",
-      nodes: consumers.map(({ id }) => id),
+      nodes: consumers,
       budgetImpact: {
         degraded: spare > 0 && spare < 1 / workers ? 1 : 1 / workers,
         minutesPerYear: crashesOnly ? poisonMinutesPerYear / 10 : poisonMinutesPerYear,
@@ -51,14 +51,11 @@ export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
       prevention: "Limit delivery to five attempts, then send the message to a monitored dead-letter queue.",
       // Only some pub/sub products redeliver messages, so report the default delivery guarantee as an assumption.
       ...(node.kind === "pub-sub" && !node.isSet("deliveryGuarantee") && { assumes: ["deliveryGuarantee"] }),
-      fix: {
-        title: "Limit delivery to five attempts",
-        edit: { nodeSettings: { [node.id]: { maxReceives: 5 } } },
-      },
+      fix: nodeFix("Limit delivery to five attempts", node, { maxReceives: 5 }),
     };
   },
 };
 
-function hasDeadLetterQueue({ callees }: NodeFacts): boolean {
+export function hasDeadLetterQueue({ callees }: NodeFacts): boolean {
   return callees.some(({ to }) => to.kind === "dead-letter-queue");
 }

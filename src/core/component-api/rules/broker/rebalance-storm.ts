@@ -1,4 +1,5 @@
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { degrades } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
 
@@ -8,7 +9,6 @@ const changesPerDay = 10;
 export const rebalanceStormRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.rebalance-storm",
   title: "Rebalance storm",
-  waitsForReview: true,
   firesWhen: "Consumers autoscale, and each partition rebalance pauses the whole group.",
   source: "Apache Kafka documentation, KIP-429: incremental cooperative rebalancing.",
   check({ node }) {
@@ -20,8 +20,8 @@ export const rebalanceStormRule: FailureRule<BrokerRuleSettings> = {
       return [
         {
           title: `${to.name} pauses for a rebalance whenever it scales`,
-          nodes: [to.id],
-          budgetImpact: { degraded: 1, minutesPerYear: (changesPerDay * 365.25 * (pauseMs + (drainMs ?? 0))) / 60_000 },
+          nodes: [to],
+          budgetImpact: degrades((changesPerDay * 365.25 * (pauseMs + (drainMs ?? 0))) / 60_000),
           evidence: { pauseMs, messagesHeldBack: backlog, drainMs, arrivalsPerSecond: to.metrics.arrivalsPerSecond },
           impact: `Each scaling event pauses all consumers for ${formatDurationMs(pauseMs)}. At ${formatRateOf(to.metrics.arrivalsPerSecond, "messages")}, that leaves a backlog of ${formatCount(Math.round(backlog))} messages.`,
           detection: "More than one consumer group rebalance in ten minutes.",

@@ -4,15 +4,16 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   actualDowntimeFactor,
+  fails,
   failureMinutesPerYear,
   hoursBetweenOutages,
   minutesToShedLoad,
 } from "../failure-impact.ts";
-import { type FailureRule, type Finding, solveWhatIf } from "../failure-rule.ts";
-import { affectedJourneys, isJustBelowCapacity, lookupsOf, mayOverload } from "../node-queries.ts";
+import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
+import { affectedJourneys, isJustBelowCapacity, isManaged, lookupsOf, mayOverload } from "../node-queries.ts";
 import type { ChangedDesign, NodeFacts } from "../rule-facts.ts";
 
-interface CacheReliabilitySettings {
+export interface CacheReliabilitySettings {
   readonly mtbfHours: number;
   readonly mttrMinutes: number;
 }
@@ -24,7 +25,6 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
   firesWhen: "A cache outage overloads a downstream component, or reads have no fallback.",
   source:
     "Nygard 2018, Release It!, and standard cache failure analysis: the origin must handle the full load without the cache.",
-  supersedes: ["structure.single-point-of-failure"],
   *check({ node, settings, design }) {
     const cache = node.metrics.cache;
     if (cache === undefined || cache.readsPerSecond === 0) return null;
@@ -40,25 +40,38 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const affected = isNeeded || worst !== undefined ? affectedJourneys(design, without) : new Map<string, number>();
     if (affected.size === 0) return null;
     const minutes = settings.mttrMinutes + (worst === undefined ? 0 : minutesToShedLoad);
-    const budgetImpact = {
-      journeys: affected,
-      lost: 1,
-      minutesPerYear:
-        actualDowntimeFactor(node.metrics) *
+    const budgetImpact = fails(
+      actualDowntimeFactor(node.metrics) *
         failureMinutesPerYear(hoursBetweenOutages(settings.mtbfHours, node.metrics.units), minutes),
-    };
+      affected,
+    );
     const names = design.journeys.filter(({ id }) => affected.has(id)).map(({ name }) => name);
     const failedPerSecond = sumBy(
       design.journeys,
       ({ id, offeredPerSecond }) => offeredPerSecond * (affected.get(id) ?? 0),
     );
-    if (worst === undefined) return { ...noFallbackFinding(node, failedPerSecond, names, settings), budgetImpact };
+    const { units } = node.metrics;
+    const hasSpare = units > 1;
+    if (worst === undefined)
+      return {
+        title: hasSpare
+          ? `${formatRateOf(failedPerSecond)} have no fallback if ${node.name} fails`
+          : `${node.name} has no fallback`,
+        ...(hasSpare && { waitsForReview: true }),
+        budgetImpact,
+        evidence: { failedPerSecond, readsLostPerSecond: cache.readsPerSecond, repairMinutes: minutes, units },
+        impact: `${hasSpare ? "One bad deployment or config change can take down all instances. Requests" : `If it fails, ${formatRateOf(failedPerSecond)}`} for ${joinWithAnd(names)} fail until it recovers in ${formatDurationMs(minutes * 60_000)}. Callers have no other path to the data.`,
+        detection: `Failed health checks on ${node.name}, followed by a rising error rate.`,
+        response: "Restore it, or route callers to another source of the data.",
+        prevention: `${hasSpare || isManaged(node) ? "" : "Add a replica with automatic failover. "}If a database also has the data, fall back to it, and size it for these reads.`,
+      };
     const others = lost.length - 1;
     const overloadedLabel = `${worst.node.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
-    const { arrivalsPerSecond, capacityPerSecond, demandUtilization } = worst.without;
+    // Report demand, because an overload holds back some of the arrivals.
+    const { demandPerSecond: arrivalsPerSecond, capacityPerSecond, demandUtilization } = worst.without;
     return {
       title: `Losing all of ${node.name} overloads ${overloadedLabel}`,
-      nodes: lost.map((overload) => overload.node.id),
+      nodes: lost.map((overload) => overload.node),
       budgetImpact,
       evidence: {
         arrivalsWithCachePerSecond: worst.node.metrics.demandPerSecond,
@@ -69,56 +82,22 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
       impact: `Load on ${worst.node.name} would rise from ${formatRateOf(worst.node.metrics.demandPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(demandUtilization)} its capacity. ${joinWithAnd(names)} would fail.`,
       detection: `${node.name} hit ratio below ${formatPercent(cache.hitRatio)}, and rising utilization on ${worst.node.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
-      prevention: `${node.metrics.units > 1 ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${worst.node.name} for ${formatRateOf(arrivalsPerSecond)}.`,
+      prevention: `${hasSpare ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${worst.node.name} for ${formatRateOf(arrivalsPerSecond)}.`,
     };
   },
 };
 
-function noFallbackFinding(
-  node: NodeFacts,
-  failedPerSecond: number,
-  names: readonly string[],
-  settings: CacheReliabilitySettings,
-): Omit<Finding, "budgetImpact"> {
-  const hasSpare = node.metrics.units > 1;
-  return {
-    title: hasSpare
-      ? `${formatRateOf(failedPerSecond)} have no fallback if ${node.name} fails`
-      : `${node.name} has no fallback`,
-    ...(hasSpare && { waitsForReview: true }),
-    evidence: {
-      failedPerSecond,
-      readsLostPerSecond: node.metrics.cache?.readsPerSecond ?? null,
-      repairMinutes: settings.mttrMinutes,
-      units: node.metrics.units,
-    },
-    impact: `${hasSpare ? "One bad deployment or config change can take down all instances. Requests" : `If it fails, ${formatRateOf(failedPerSecond)}`} for ${joinWithAnd(names)} fail until it recovers in ${formatDurationMs(settings.mttrMinutes * 60_000)}. Callers have no other path to the data.`,
-    detection: `Failed health checks on ${node.name}, followed by a rising error rate.`,
-    response: "Restore it, or route callers to another source of the data.",
-    prevention: `${hasSpare || node.metrics.availabilityFrom === "service-level" ? "" : "Add a replica with automatic failover. "}If a database also has the data, fall back to it, and size it for these reads.`,
-  };
-}
-
-interface Overload {
-  readonly node: NodeFacts;
-  readonly without: NonNullable<ReturnType<ChangedDesign["node"]>>;
-}
-
 /** Returns the nodes that the change newly saturates, worst first. */
-function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load: number): readonly Overload[] {
+function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load: number) {
   return nodes
     .filter(({ id, metrics }) => !metrics.saturated && changed.saturationLoadOf(id) <= load)
     .filter(({ id, saturationLoad }) => changed.saturationLoadOf(id) < saturationLoad * (1 - 1e-6))
-    .flatMap((node): readonly Overload[] => {
+    .flatMap((node) => {
       const without = changed.node(node.id);
       if (without === null || without.blockedBy !== undefined) return [];
-      // Report demand, because an overload holds back some of the arrivals.
-      const arrivalsPerSecond = without.demandPerSecond;
       // A managed service rejects the excess instead of saturating.
       const isThrottled = node.metrics.limitBasis === "quota" && without.demandUtilization > 1;
-      return without.saturated || isThrottled || isJustBelowCapacity(without)
-        ? [{ node, without: { ...without, arrivalsPerSecond } }]
-        : [];
+      return without.saturated || isThrottled || isJustBelowCapacity(without) ? { node, without } : [];
     })
     .sort(descending((item) => item.without.demandUtilization));
 }

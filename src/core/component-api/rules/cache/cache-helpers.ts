@@ -1,5 +1,6 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
-import { lookupsOf } from "../node-queries.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { callRateOf, lookupsOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
 /** Returns the calls that a cache miss triggers. With cache-aside, the callers make them. Otherwise the cache does. */
@@ -14,15 +15,12 @@ export function callsOnMiss(cache: NodeFacts): readonly CallFacts[] {
 
 /** Returns the mean latency of a fetch on a miss, including queueing. Null if there's no steady state or no origin. */
 export function meanFetchMs(cache: NodeFacts): number | null {
-  let calls = 0;
-  let time = 0;
-  for (const { to, networkMs, callsPerSecond } of callsOnMiss(cache)) {
-    const { mean } = to.metrics.residenceMs;
-    if (mean === null) return null;
-    calls += callsPerSecond;
-    time += callsPerSecond * (mean + networkMs);
-  }
-  return calls > 0 ? time / calls : null;
+  const calls = callsOnMiss(cache);
+  if (callRateOf(calls) === 0 || calls.some(({ to }) => to.metrics.residenceMs.mean === null)) return null;
+  return (
+    sumBy(calls, (call) => call.callsPerSecond * (Number(call.to.metrics.residenceMs.mean) + call.networkMs)) /
+    callRateOf(calls)
+  );
 }
 
 const hottestKeyCache = new WeakMap<object, number>();
@@ -32,19 +30,11 @@ export function hottestKeyFractionOf(
   cache: NodeFacts,
   settings: { readonly keys: number | null; readonly skew: number },
 ): number | null {
+  const { keys, skew } = settings;
   const computed = cache.metrics.cache?.hottestKeyShare ?? null;
-  if (computed !== null || settings.keys === null) return computed;
-  const fraction = hottestKeyCache.get(settings) ?? computeHottestKeyFraction(settings.keys, settings.skew);
-  hottestKeyCache.set(settings, fraction);
-  return fraction;
-}
-
-function computeHottestKeyFraction(keys: number, skew: number): number {
-  let maxRate = 0;
-  let total = 0;
-  for (const { keys: keyCount, rate } of zipfDemand(keys, skew)) {
-    maxRate = Math.max(maxRate, rate);
-    total += keyCount * rate;
-  }
-  return maxRate / total;
+  if (computed !== null || keys === null) return computed;
+  return getOrCreate(hottestKeyCache, settings, () => {
+    const classes = zipfDemand(keys, skew);
+    return Math.max(...classes.map(({ rate }) => rate)) / sumBy(classes, (each) => each.keys * each.rate);
+  });
 }

@@ -4,13 +4,14 @@ import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { ContentSettings } from "../../cached-content.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { instancesOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { callsOnMiss, hottestKeyFractionOf, meanFetchMs } from "./cache-helpers.ts";
 
 export const cacheStampedeRule: FailureRule<ContentSettings> = {
   id: "cache.thundering-herd",
   title: "Cache stampede",
-  waitsForReview: true,
   firesWhen: "Multiple requests for the hottest key arrive while it's being refetched, and each one also fetches it.",
   source: "Vattani et al. 2015, Optimal Probabilistic Cache Stampede Prevention (VLDB).",
   check({ node, settings }) {
@@ -43,17 +44,16 @@ export const cacheStampedeRule: FailureRule<ContentSettings> = {
       detection: `More than ${formatCount(Math.ceil(concurrent / 2))} identical concurrent queries to the origin of ${node.name}.`,
       response: "Cache the object manually with a longer TTL.",
       prevention: "Coalesce concurrent misses into one fetch, or refresh hot keys before they expire.",
-      ...(node.isSet("recomputeMs") ? {} : { assumes: ["recomputeMs"] }),
-      fix: { title: "Enable request coalescing", edit: { nodeSettings: { [node.id]: { coalesceMisses: true } } } },
+      assumes: ["recomputeMs"],
+      fix: nodeFix("Enable request coalescing", node, { coalesceMisses: true }),
     };
   },
 };
 
 /** Returns the origin's mean number of free concurrency slots, or infinity if there's no origin. */
 function freeOriginSlots(cache: NodeFacts): number {
-  const free = callsOnMiss(cache).map(({ to: { settings, metrics } }) => {
-    const servers = Number(settings["concurrency"]) * (metrics.instances ?? 1);
-    return servers * (1 - metrics.utilization);
-  });
+  const free = callsOnMiss(cache).map(
+    ({ to }) => Number(to.settings["concurrency"]) * instancesOf(to) * (1 - to.metrics.utilization),
+  );
   return free.length === 0 ? Number.POSITIVE_INFINITY : sum(free);
 }

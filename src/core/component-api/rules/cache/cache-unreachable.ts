@@ -1,36 +1,25 @@
-import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import { failureMinutesPerYear } from "../failure-impact.ts";
+import { degrades, fails, failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { roundUpToNice } from "../fixes.ts";
+import { findTightestSlo, isActiveSyncCall, isMet, latencySlosOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
-
-interface CacheReliabilitySettings {
-  readonly mtbfHours: number;
-  readonly mttrMinutes: number;
-}
+import { edgeFix } from "../rule-helpers.ts";
+import type { CacheReliabilitySettings } from "./cache-down.ts";
 
 export const cacheUnreachableRule: FailureRule<CacheReliabilitySettings> = {
   id: "cache.partition",
   title: "Unreachable cache",
-  waitsForReview: true,
   firesWhen: "A cache call has no timeout, or waiting for the timeout would exceed a latency SLO.",
   source: "Nygard 2018, Release It!: integration points and timeouts.",
   check({ node, settings, design }) {
     // Skip clients, CDNs, and load balancers, because they have built-in timeouts. DNS makes no call.
-    const calls = node.callers.filter(
-      ({ mode, from, callsPerSecond }) =>
-        mode === "synchronous" &&
-        from.role !== "source" &&
-        from.kind !== "cdn" &&
-        from.kind !== "dns" &&
-        from.kind !== "load-balancer" &&
-        callsPerSecond > 0,
-    );
-    const [callWithoutTimeout] = calls.filter(({ timeoutMs }) => timeoutMs === null);
+    const calls = node.callers
+      .filter(isActiveSyncCall)
+      .filter(({ from }) => from.role !== "source" && !["cdn", "dns", "load-balancer"].includes(from.kind));
     // If the design sets no timeouts at all, a single design-wide finding covers every call.
-    if (callWithoutTimeout !== undefined && !design.isSetOnAnyEdge("timeoutMs")) return null;
+    if (calls.some(({ timeoutMs }) => timeoutMs === null) && !design.isSetOnAnyEdge("timeoutMs")) return null;
     const minutesPerYear = failureMinutesPerYear(settings.mtbfHours, settings.mttrMinutes);
     return calls.flatMap((call) =>
       call.timeoutMs === null
@@ -51,15 +40,15 @@ function noTimeoutFinding(node: NodeFacts, { id, from, networkMs }: CallFacts, m
   return {
     topic: "timeouts",
     title: `${from.name} has no timeout for ${node.name}`,
-    nodes: [from.id],
+    nodes: [from],
     edges: [id],
-    budgetImpact: { lost: 1, minutesPerYear },
+    budgetImpact: fails(minutesPerYear),
     evidence: { timeoutMs: null, usualMsP99: normalP99Ms },
     impact: `If ${node.name} is unreachable, requests hang for minutes until the OS closes the connection. Its normal p99 latency is ${formatDurationMs(normalP99Ms)}.`,
     detection: `Calls to ${node.name} slower than ${formatDurationMs(timeoutMs)}.`,
     response: `Bypass ${node.name} in ${from.name}.`,
     prevention,
-    fix: { title: `Set a timeout of ${formatDurationMs(timeoutMs)}`, edit: { edgeSettings: { [id]: { timeoutMs } } } },
+    fix: edgeFix(`Set a timeout of ${formatDurationMs(timeoutMs)}`, [id], { timeoutMs }),
   };
 }
 
@@ -71,23 +60,17 @@ function missedSloFinding(
   minutesPerYear: number,
 ): Finding | null {
   const blockedMs = timeoutMs * (retries + 1);
-  const worst = maxBy(
-    node.visits.flatMap(({ journey }) =>
-      journey.targets.flatMap(({ ms, actualMs, percentile }) =>
-        actualMs !== null && actualMs <= ms && actualMs + blockedMs > ms
-          ? [{ journey, ms, percentile, thenMs: actualMs + blockedMs }]
-          : [],
-      ),
-    ),
-    (item) => item.thenMs / item.ms,
+  const worst = findTightestSlo(
+    latencySlosOf(node.visits).filter(isMet),
+    ({ actualMs }) => Number(actualMs) + blockedMs,
   );
-  if (worst === undefined) return null;
-  const { journey, ms, percentile, thenMs: degradedMs } = worst;
+  if (!worst?.isMissed) return null;
+  const { journey, ms, percentile, afterMs: degradedMs } = worst;
   return {
     title: `${journey.name} misses its latency SLO if calls from ${from.name} to ${node.name} time out`,
-    nodes: [from.id],
+    nodes: [from],
     edges: [id],
-    budgetImpact: { degraded: 1, minutesPerYear },
+    budgetImpact: degrades(minutesPerYear),
     evidence: { timeoutMs, attempts: retries + 1, latencyWithoutAnswerMs: degradedMs, targetMs: ms },
     impact: `If the cache doesn't respond, each request waits ${formatDurationMs(blockedMs)}. The p${percentile} latency of ${journey.name} rises to about ${formatLatency(degradedMs, [{ ms }])}, above the SLO of ${formatDurationMs(ms)}.`,
     detection: `Timeouts on calls to ${node.name}.`,

@@ -2,9 +2,10 @@ import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { type ContentSettings, hitRatioOf } from "../../cached-content.ts";
 import { storedBytes } from "../../memory-layout.ts";
-import { minutesAboveLoad } from "../failure-impact.ts";
+import { fails, minutesAboveLoad } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { roundUpToNice } from "../fixes.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { callsOnMiss } from "./cache-helpers.ts";
 
 interface SizedCache extends ContentSettings {
@@ -19,7 +20,6 @@ const tolerance = 0.005;
 export const evictionRule: FailureRule<SizedCache> = {
   id: "cache.eviction",
   title: "Premature cache eviction",
-  waitsForReview: true,
   firesWhen:
     "The data plus 20% overhead doesn't fit in memory, and the achievable hit ratio is below the configured one.",
   source: "Che, Tung, and Wang 2002, Hierarchical Web Caching Systems (IEEE JSAC).",
@@ -37,10 +37,7 @@ export const evictionRule: FailureRule<SizedCache> = {
     const maxOriginUtilization = Math.max(0, ...callsOnMiss(node).map(({ to }) => to.metrics.offeredUtilization));
     return {
       title: `${node.name} has too little memory for a hit ratio of ${formatPercent(cache.hitRatio)}`,
-      budgetImpact: {
-        lost: 1,
-        minutesPerYear: maxOriginUtilization === 0 ? 0 : minutesAboveLoad(1 / (maxOriginUtilization * factor)),
-      },
+      budgetImpact: fails(maxOriginUtilization === 0 ? 0 : minutesAboveLoad(1 / (maxOriginUtilization * factor))),
       evidence: {
         statedHitRatio: cache.hitRatio,
         hitRatioThatFits: achievable,
@@ -51,11 +48,8 @@ export const evictionRule: FailureRule<SizedCache> = {
       detection: `Evictions in ${node.name}, and a hit ratio below ${formatPercent(cache.hitRatio)}.`,
       response: "Shorten the TTL, or cache only popular objects.",
       prevention: `Increase memory to ${formatBytes(neededBytes)} to fit all objects, or let the analysis compute the hit ratio from memory.`,
-      ...(node.isSet("objectBytes") ? {} : { assumes: ["objectBytes"] }),
-      fix: {
-        title: `Increase ${node.name} memory to ${formatBytes(enoughBytes)}`,
-        edit: { nodeSettings: { [node.id]: { memoryBytes: enoughBytes } } },
-      },
+      assumes: ["objectBytes"],
+      fix: nodeFix(`Increase ${node.name} memory to ${formatBytes(enoughBytes)}`, node, { memoryBytes: enoughBytes }),
     };
   },
 };

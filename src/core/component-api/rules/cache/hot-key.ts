@@ -3,6 +3,7 @@ import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.
 import type { ContentSettings } from "../../cached-content.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { hottestKeyFractionOf } from "./cache-helpers.ts";
 
 interface PartitionedCache extends ContentSettings {
@@ -42,10 +43,7 @@ export const hotKeyRule: FailureRule<PartitionedCache> = {
       prevention: "Replicate hot keys across instances, or add a small local cache to each caller.",
       ...(settings.copies !== undefined && replicasNeeded <= settings.instances
         ? {
-            fix: {
-              title: `Store ${formatCount(replicasNeeded)} replicas of each key`,
-              edit: { nodeSettings: { [node.id]: { copies: replicasNeeded } } },
-            },
+            fix: nodeFix(`Store ${formatCount(replicasNeeded)} replicas of each key`, node, { copies: replicasNeeded }),
           }
         : {}),
     };

@@ -1,12 +1,11 @@
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
-import { minutesPerAverageYear } from "../failure-impact.ts";
+import { degrades, minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { findStaleReads } from "../stale-reads.ts";
 
 export const staleCacheRule: FailureRule<object> = {
   id: "cache.stale",
   title: "Stale cache reads",
-  waitsForReview: true,
   firesWhen:
     "A journey requires read-your-writes or strong consistency, but reads from a cache that writes don't invalidate.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: caches as derived data.",
@@ -19,13 +18,13 @@ export const staleCacheRule: FailureRule<object> = {
       stale.staleReadsPerSecond === null ? "" : ` (${formatRateOf(stale.staleReadsPerSecond, "stale reads")})`;
     return {
       title: `${node.name} serves stale data after writes`,
-      budgetImpact: { journeys: stale.journeys, degraded: 1, minutesPerYear: minutesPerAverageYear },
+      budgetImpact: degrades(minutesPerAverageYear, stale.journeys),
       evidence: { stalenessMs: stale.oldestMs, staleReadsPerSecond: stale.staleReadsPerSecond },
       impact: `After a write, ${stale.names.join(", ")} can read the old value ${duration}${rate}.`,
       detection: "Mismatches between the cache and the origin in a 0.1% sample of requests.",
       response: "Invalidate the affected keys.",
       prevention: "Invalidate or update the cache on every write, or bypass it for reads that must be fresh.",
-      ...(node.isSet("ttlMs") ? {} : { assumes: ["ttlMs"] }),
+      assumes: ["ttlMs"],
     };
   },
 };

@@ -1,6 +1,8 @@
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { fails } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { writersOf } from "../node-queries.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 interface BackedUpStore {
   readonly instances: number;
@@ -23,7 +25,6 @@ const defaultRpoMs = 3_600_000;
 export const corruptionRule: FailureRule<BackedUpStore> = {
   id: "database.corruption",
   title: "Data corruption or deletion on all replicas",
-  waitsForReview: true,
   firesWhen: "There's no backup, or the latest backup can be older than the RPO (one hour if not set).",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 26: replication isn't a backup.",
   check({ node, settings, design }) {
@@ -43,11 +44,10 @@ export const corruptionRule: FailureRule<BackedUpStore> = {
         lossMs === null
           ? `${name} has no backup`
           : `Restoring ${name} from a backup loses up to ${formatDurationMs(lossMs)} of writes${assumes.length === 0 ? "" : " without log archiving"}`,
-      budgetImpact: {
-        journeys: writersOf(node),
-        lost: 1,
-        minutesPerYear: (lossMs === null ? minutesToRebuild : (downMs + lossMs) / 60_000) / yearsBetweenCorruptions,
-      },
+      budgetImpact: fails(
+        (lossMs === null ? minutesToRebuild : (downMs + lossMs) / 60_000) / yearsBetweenCorruptions,
+        writersOf(node),
+      ),
       evidence: {
         dataAtRiskMs: lossMs,
         writesAtRisk: records,
@@ -64,10 +64,9 @@ export const corruptionRule: FailureRule<BackedUpStore> = {
       prevention: "Use offsite backups with log archiving, and test restores regularly.",
       ...(lossMs !== null &&
         (objectiveMs ?? defaultRpoMs) >= defaultArchiveMinutes * 60_000 && {
-          fix: {
-            title: `Archive the log every ${defaultArchiveMinutes} minutes`,
-            edit: { nodeSettings: { [node.id]: { archiveEveryMinutes: defaultArchiveMinutes } } },
-          },
+          fix: nodeFix(`Archive the log every ${defaultArchiveMinutes} minutes`, node, {
+            archiveEveryMinutes: defaultArchiveMinutes,
+          }),
         }),
     };
   },

@@ -1,13 +1,13 @@
-import { formatBytes, formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatBytes, formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { minutesToShedLoad } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { roundUpToNice } from "../fixes.ts";
 import { writersOf } from "../node-queries.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 export const diskFullRule: FailureRule<object> = {
   id: "database.disk-full",
   title: "Full disk",
-  waitsForReview: true,
   firesWhen: "At the current growth rate, disk usage reaches 80% within the planning horizon.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 18: capacity planning.",
   check({ node, design }) {
@@ -40,16 +40,13 @@ export const diskFullRule: FailureRule<object> = {
         diskBytes,
       },
       impact: `Data grows by ${formatBytes(bytesPerDay)} (${formatCount(Math.round(growth.recordsPerDay))} records) per day. The ${formatBytes(diskBytes)} disk reaches 80% ${days(disk.warnAfterDays)}. ${disk.fullAfterDays === null ? "It never reaches 100%, but has little headroom." : `It reaches 100% ${days(disk.fullAfterDays)}, and then ${formatRateOf(writesPerSecond, "writes")} fail.${design.requirements.retentionDays === undefined ? " No retention period is set." : ""}`}`,
-      detection: `${name} disk usage above ${formatPercent(0.8)}.`,
+      detection: `${name} disk usage above 80%.`,
       response: "Expand the disk, or delete unneeded data.",
       prevention: "Expand the disk in advance, set a retention period to delete or archive old records, or add shards.",
       ...(enoughBytes === null
         ? {}
         : {
-            fix: {
-              title: `Increase the disk to ${formatBytes(enoughBytes)}`,
-              edit: { nodeSettings: { [node.id]: { diskBytes: enoughBytes } } },
-            },
+            fix: nodeFix(`Increase the disk to ${formatBytes(enoughBytes)}`, node, { diskBytes: enoughBytes }),
           }),
     };
   },

@@ -4,15 +4,18 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { insertPooler } from "../../insert-pooler.ts";
 import {
+  busyConnections,
   isPooler,
   maxInstancesOf,
   maxPoolConnections,
+  pooledCallsTo,
   poolsIn,
   resizePools,
   totalPoolConnections,
 } from "../connection-pools.ts";
-import { hangMinutesPerYear, minutesAboveLoad } from "../failure-impact.ts";
+import { fails, hangMinutesPerYear, minutesAboveLoad } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
+import { instancesOf } from "../node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "../rule-facts.ts";
 
 /** Pool utilization above which the wait for a connection rises sharply. */
@@ -27,12 +30,11 @@ interface LimitedStore {
 export const poolExhaustedRule: FailureRule<LimitedStore> = {
   id: "database.pool-exhausted",
   title: "Connection pool exhaustion",
-  waitsForReview: true,
   firesWhen: "A pool averages over 80% utilization, or all client pools together exceed the server's connection limit.",
   source: "Little 1961: connections in use = call rate × time per call.",
   supersedes: ["edge.connections-above-safe-line"],
   check({ node, settings, design }) {
-    const pooled = node.callers.filter(({ connections }) => connections !== null);
+    const pooled = pooledCallsTo(node);
     if (pooled.length === 0) return null;
     const limit = settings.maxConnections;
     const totalConnections = totalPoolConnections(pooled);
@@ -46,7 +48,7 @@ export const poolExhaustedRule: FailureRule<LimitedStore> = {
           lost: 1 - limit / totalConnections,
           minutesPerYear: minutesAboveLoad(1.4) + hangMinutesPerYear,
         },
-        edges: pooled.map(({ id }) => id),
+        edges: pooled,
         evidence: { clientConnections: totalConnections, maxConnections: limit },
         impact: `Clients can open ${formatCount(totalConnections)} connections${pooled.some(scalesOut) ? " at their max instance count" : ""}, but the limit is ${formatCount(limit)}. Under load, ${formatPercent(1 - limit / totalConnections)} of connections are rejected, and their calls fail.`,
         detection: `More than ${formatCount(Math.floor(limit * poolWarningUtilization))} connections to ${node.name}.`,
@@ -63,11 +65,11 @@ export const poolExhaustedRule: FailureRule<LimitedStore> = {
 /** Shrinks the poolers' pools, or adds a pooler if there's none. Leaves 20% of the limit for failover and operators. */
 function connectionLimitFix(node: NodeFacts, { nodes }: DesignFacts, limit: number): Pick<Finding, "fix"> {
   const usable = Math.floor(limit * poolWarningUtilization);
-  const poolers = node.callers.filter(({ from, connections }) => isPooler(from) && connections !== null);
+  const poolers = pooledCallsTo(node).filter(({ from }) => isPooler(from));
   if (poolers.length === 0) {
     const edges = node.callers.filter(({ mode }) => mode !== "replication").map(({ id }) => id);
     const isIdTaken = (id: string) => nodes.some((other) => [other, ...other.callees].some((item) => item.id === id));
-    const busy = sumBy(node.callers, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
+    const busy = busyConnections(node.callers);
     // Each of the two instances can handle the load alone and keep the database's cores busy.
     const needed = 2 * Math.max(recommendedPoolSize(Number(node.settings["concurrency"] ?? 1), 1), countAtTarget(busy));
     const edit = insertPooler(node.definition, { edges, connections: Math.min(usable, needed), isIdTaken });
@@ -87,12 +89,12 @@ function busyPoolFinding(call: CallFacts): Finding | null {
   const { id, from, to, connections } = call;
   if (connections === null || connections.saturated || connections.utilization <= poolWarningUtilization) return null;
   const { size, utilization, waitMs } = connections;
-  const perInstance = countAtTarget((size * utilization) / (from.metrics.instances ?? 1) / poolsIn(call));
+  const perInstance = countAtTarget((size * utilization) / instancesOf(from) / poolsIn(call));
   return {
     title: `The connection pool from ${from.name} to ${to.name} is nearly exhausted`,
-    nodes: [from.id],
+    nodes: [from],
     edges: [id],
-    budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(1 / utilization) },
+    budgetImpact: fails(minutesAboveLoad(1 / utilization)),
     evidence: { connectionsInUse: size * utilization, poolSize: size, waitMsMean: waitMs.mean, waitMsP99: waitMs.p99 },
     impact: `On average, ${formatCount(size * utilization)} of ${formatCount(size)} connections are in use. The wait for a connection averages ${formatDurationMs(waitMs.mean)}, with a p99 of ${formatDurationMs(waitMs.p99)}.`,
     detection: `More than ${formatCount(Math.floor(size * poolWarningUtilization))} connections in use for five minutes.`,

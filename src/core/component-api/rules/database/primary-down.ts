@@ -1,7 +1,9 @@
 import { sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { isSelfHosted, writersOf } from "../node-queries.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 interface StoreWithPrimary {
   readonly failureDetectionMs: number;
@@ -15,17 +17,16 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
   waitsForReview: false,
   firesWhen: "No replica can be promoted, or failover takes longer than the RTO.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 5: leader failure and failover.",
-  supersedes: ["structure.single-point-of-failure"],
   check({ node, settings, design }) {
-    const { name, metrics, store } = node;
+    const { name, metrics, store, callers, outageErrorRates } = node;
+    const isSinglePoint = outageErrorRates.size > 0;
+    const feeds = callers.filter(({ mode }) => mode === "replication").length;
     // A disaster recovery copy serves no requests, and catches up after its repair.
-    const isIdleCopy =
-      node.callers.length > 0 && node.callers.every(({ mode }) => mode === "replication") && node.readsPerSecond === 0;
-    if (store === null || (isIdleCopy && node.outageErrorRates.size === 0)) return null;
+    const isIdleCopy = feeds > 0 && feeds === callers.length && node.readsPerSecond === 0;
+    if (store === null || (isIdleCopy && !isSinglePoint)) return null;
     const { remedy, downMs, meetsTime } = store.oneLost;
     // A managed service replicates internally, even if the diagram shows no replicas.
-    const hasNoReplica =
-      remedy === "restart" && metrics.units === 1 && metrics.availabilityFrom === "failures-and-repairs";
+    const hasNoReplica = remedy === "restart" && metrics.units === 1 && isSelfHosted(node);
     if (!hasNoReplica && (remedy === "restart" || meetsTime !== false)) return null;
     const objectiveMs = design.requirements.recoveryTimeObjectiveMs ?? null;
     const failoverMs = settings.failureDetectionMs + settings.promotionMs;
@@ -33,22 +34,17 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
     const { partitions } = metrics;
     const trafficFraction = partitions === 1 ? 1 : (metrics.imbalance?.busiestOverMean ?? 1) / partitions;
     // Replicated writes succeed at the primary, and the replica catches up after its repair.
-    const isReplica =
-      node.readsPerSecond > 0 &&
-      node.callers.some(({ mode }) => mode === "replication") &&
-      node.visits.every(
-        ({ journey, writesPerSecond }) => !(writesPerSecond && node.outageErrorRates.get(journey.id)),
-      ) &&
-      node.outageErrorRates.size > 0;
+    const failsWrites = [...writersOf(node).keys()].some((journey) => outageErrorRates.get(journey));
+    const isReplica = feeds > 0 && node.readsPerSecond > 0 && isSinglePoint && !failsWrites;
     const recordsPerSecond = sumBy(node.visits, (visit) => visit.recordsWrittenPerSecond);
     const writesPerSecond = isReplica ? 0 : trafficFraction * recordsPerSecond;
     const readsPerSecond = trafficFraction * node.readsPerSecond;
     const failedWrites = (writesPerSecond * downMs) / 1000;
     // Consumers retry their messages after the repair.
-    const key = node.callers.some(({ from }) => from.metrics.backlog === null) ? "lost" : "degraded";
+    const key = callers.some(({ from }) => from.metrics.backlog === null) ? "lost" : "degraded";
     const common = {
       budgetImpact: {
-        ...(node.outageErrorRates.size > 0 ? { journeys: node.outageErrorRates, lost: 1 } : { [key]: 1 / partitions }),
+        ...(isSinglePoint ? { journeys: outageErrorRates, lost: 1 } : { [key]: 1 / partitions }),
         minutesPerYear: failureMinutesPerYear(settings.mtbfHours / partitions, downMs / 60_000),
       },
       evidence: {
@@ -59,7 +55,7 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
         failedWrites,
         recoveryTimeObjectiveMs: objectiveMs,
       },
-      detection: `No heartbeat from ${name} for ${formatDurationMs(settings.failureDetectionMs)}, or an error rate above ${formatPercent(0.01)}.`,
+      detection: `No heartbeat from ${name} for ${formatDurationMs(settings.failureDetectionMs)}, or an error rate above 1%.`,
     };
     const lost = [
       ...(writesPerSecond > 0
@@ -83,10 +79,7 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
           ? "Send its reads to the primary."
           : "Restart the primary, or restore the latest backup to a new instance.",
         prevention: `Add a standby in another zone. Failover takes about ${formatDurationMs(failoverMs)}.`,
-        fix: {
-          title: `Add a standby to ${isPerShard ? "each shard of " : ""}${name}`,
-          edit: { nodeSettings: { [node.id]: { standbys: 1 } } },
-        },
+        fix: nodeFix(`Add a standby to ${isPerShard ? "each shard of " : ""}${name}`, node, { standbys: 1 }),
       };
     }
     return {

@@ -1,8 +1,9 @@
 import { formatMultiple, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
-import { minutesAboveLoad } from "../failure-impact.ts";
+import { fails, minutesAboveLoad } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
-import { isCappedByTimeouts } from "../node-queries.ts";
+import { isActiveSyncCall, isBlocking, isCappedByTimeouts } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 interface ScannedStore {
   readonly capacityPerSecond: number;
@@ -14,7 +15,6 @@ interface ScannedStore {
 export const slowQueryRule: FailureRule<ScannedStore> = {
   id: "database.slow-query",
   title: "Slow queries",
-  waitsForReview: true,
   firesWhen: "The database would saturate if query time doubled, or table scans cause at least 10% of its load.",
   source:
     "Kleinrock 1975, Queueing Systems I: utilization ρ = rate × service time, so a slowdown of 1/ρ causes saturation.",
@@ -28,12 +28,12 @@ export const slowQueryRule: FailureRule<ScannedStore> = {
     // A quota counts requests and bytes, however long they take.
     if (metrics.limitBasis === "quota") return null;
     const factor = 1 / demandUtilization;
-    const syncCalls = node.callers.filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0);
-    const blockingCalls = syncCalls.filter(({ from }) => from.settings["holdsWorkerWhileWaiting"] === true);
+    const syncCalls = node.callers.filter(isActiveSyncCall);
+    const blockingCalls = syncCalls.filter(({ from }) => isBlocking(from));
     const names = (blockingCalls.length > 0 ? blockingCalls : syncCalls).map(({ from }) => from.name).join(", ");
     return {
       title: `${name} saturates if queries get ${formatIncrease(factor)} slower`,
-      budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(factor) },
+      budgetImpact: fails(minutesAboveLoad(factor)),
       evidence: { factorTolerated: factor, utilization: demandUtilization, waitMsMean: waitMs.mean, callers: names },
       impact: `Utilization is ${formatUtilization(demandUtilization)}. A dropped index, lock contention, or ${formatIncrease(factor)} more load makes the queue grow without bound${names === "" ? "" : ` and stalls ${names}`}.`,
       detection: `Queries that get ${formatIncrease(Math.sqrt(factor))} slower on average.`,
@@ -65,12 +65,12 @@ function tableScanFinding(
   const growth = 1 + Math.max(0, 1 - demandUtilization) / utilizationOfScans;
   return {
     title: `${formatPercent(scanRatio)} of reads on ${name} are full table scans`,
-    budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(growth) },
+    budgetImpact: fails(minutesAboveLoad(growth)),
     evidence: { scansPerSecond, shareOfWork, tableGrowthTolerated: growth, utilization: demandUtilization },
     impact: `Unindexed reads (${formatRateOf(scansPerSecond)}) cause ${formatPercent(shareOfWork)} of the load and get slower as the table grows. ${growth > 1 ? `At ${formatMultiple(growth)} the table size, current traffic saturates ${name}` : `${name} is already saturated`}.`,
     detection: "Queries that read many more rows than they return.",
     response: "Find and kill the queries with the highest total time.",
     prevention: "Add an index for these reads, or run reports on a separate replica.",
-    fix: { title: "Add an index for these reads", edit: { nodeSettings: { [id]: { scanRatio: 0 } } } },
+    fix: nodeFix("Add an index for these reads", id, { scanRatio: 0 }),
   };
 }

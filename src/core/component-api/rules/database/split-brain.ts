@@ -1,7 +1,9 @@
 import { formatCount } from "#src/core/util/format.ts";
 import { quorumOf } from "../../replication.ts";
+import { degrades, fails, partitionMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { writersOf } from "../node-queries.ts";
+import { nodeFix } from "../rule-helpers.ts";
 
 interface ReplicatedStore {
   readonly instances: number;
@@ -10,9 +12,6 @@ interface ReplicatedStore {
   readonly writeQuorum?: number;
   readonly readQuorum?: number;
 }
-
-/** Estimated minutes of network partition per year. */
-const partitionMinutesPerYear = 15;
 
 const reasons = {
   "weak-writes": "both sides accept writes because no majority is required",
@@ -24,7 +23,6 @@ const reasons = {
 export const splitBrainRule: FailureRule<ReplicatedStore> = {
   id: "database.split-brain",
   title: "Split brain",
-  waitsForReview: true,
   firesWhen: "Both sides of a network partition can accept writes, or an even member count can leave no majority.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 5 and 8: split brain and fencing.",
   check({ node, settings }) {
@@ -46,11 +44,7 @@ export const splitBrainRule: FailureRule<ReplicatedStore> = {
         : `A network partition can cause ${isLeaderless ? "conflicting writes" : "split brain"} in ${name}`,
       // Without a leader, only writes to the same key on both sides conflict.
       ...(isLeaderless && { maxSeverity: "medium" }),
-      budgetImpact: {
-        journeys: writersOf(node),
-        ...(isLeaderless ? { degraded: 1 } : { lost: 1 }),
-        minutesPerYear: partitionMinutesPerYear,
-      },
+      budgetImpact: (isLeaderless ? degrades : fails)(partitionMinutesPerYear, writersOf(node)),
       evidence: {
         copies: members,
         writeQuorum: hasQuorum ? (quorum?.writeQuorum ?? null) : null,
@@ -71,7 +65,7 @@ export const splitBrainRule: FailureRule<ReplicatedStore> = {
           ? "Use majority quorums for reads and writes, or write only data that can be merged."
           : "Require a majority for writes, and fence the old primary with a lease or token.",
       ...(store.splitBrain === "unfenced-failover" && {
-        fix: { title: "Enable fencing", edit: { nodeSettings: { [node.id]: { fencing: "fenced" } } } },
+        fix: nodeFix("Enable fencing", node, { fencing: "fenced" }),
       }),
     };
   },

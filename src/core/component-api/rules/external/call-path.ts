@@ -1,3 +1,4 @@
+import { isActiveSyncCall } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
 /**
@@ -13,15 +14,13 @@ export interface CallPath {
 export function callPathsTo(node: NodeFacts, visited: ReadonlySet<NodeFacts> = new Set([node])): readonly CallPath[] {
   return node.callers.filter(isActiveSyncCall).flatMap((call): readonly CallPath[] => {
     const { from } = call;
-    if (from.role === "source" || visited.has(from)) return [];
+    if (call.condition === "fallback" || from.role === "source" || visited.has(from)) return [];
     if (from.role !== "router" && from.role !== "cache") return [{ from, call, calls: [call] }];
     return callPathsTo(from, new Set([...visited, from])).map((path) => ({ ...path, calls: [...path.calls, call] }));
   });
 }
 
-function isActiveSyncCall({ mode, condition, callsPerSecond }: CallFacts): boolean {
-  return mode === "synchronous" && condition !== "fallback" && callsPerSecond > 0;
-}
+export const hasBreaker = ({ calls }: CallPath): boolean => calls.some(({ hasCircuitBreaker }) => hasCircuitBreaker);
 
 /** Returns the caller's maximum wait across all attempts, or infinity if there's no timeout. */
 export function maxPathWaitMs({ calls }: CallPath): number {

@@ -1,6 +1,6 @@
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { minutesPerAverageYear } from "../failure-impact.ts";
+import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 
 /** Rejection rates at or below this aren't reported. */
@@ -24,7 +24,7 @@ export const rateLimitedRule: FailureRule<object> = {
     const demand = Math.min(askedPerSecond, Math.max(ratePerSecond, node.readsPerSecond + node.writesPerSecond));
     return {
       title: `${node.name} rate limits ${formatPercent(shareRefused)} of calls`,
-      budgetImpact: { lost: shareRefused, minutesPerYear: minutesPerAverageYear },
+      budgetImpact: failsConstantly(shareRefused),
       evidence: {
         callsPerSecond: askedPerSecond,
         quotaPerSecond: ratePerSecond,

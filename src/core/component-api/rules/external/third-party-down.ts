@@ -1,60 +1,32 @@
 import { listedCalls } from "#src/core/design/route.ts";
-import { formatAvailability, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import { expectedDowntimeMinutes, minutesPerAverageYear } from "../failure-impact.ts";
-import type { FailureRule, Finding } from "../failure-rule.ts";
+import { formatAvailability } from "#src/core/util/format.ts";
+import { downtimeMinutes } from "../failure-impact.ts";
+import type { Finding } from "../failure-rule.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
-import { callPathsTo } from "./call-path.ts";
+import { formatDowntime } from "../rule-helpers.ts";
+import { singlePointRule } from "../single-point.ts";
+import { callPathsTo, hasBreaker } from "./call-path.ts";
 
-export const thirdPartyDownRule: FailureRule<object> = {
+export const thirdPartyDownRule = singlePointRule({
   id: "external.down",
   title: "Third-party outage",
-  waitsForReview: false,
   firesWhen: "A journey fails whenever the service is down, and the call has no circuit breaker.",
   source: "Nygard 2018, Release It!, ch. 4 and 5: integration points, circuit breaker.",
-  supersedes: ["structure.single-point-of-failure"],
-  check({ node, design }) {
-    const unprotectedPaths = callPathsTo(node).filter(
-      ({ calls }) => !calls.some(({ hasCircuitBreaker }) => hasCircuitBreaker),
-    );
-    const { outageErrorRates } = node;
-    const errorRateOf = ({ id }: { readonly id: string }): number => outageErrorRates.get(id) ?? 0;
-    const failedJourneys = design.journeys.filter((journey) => errorRateOf(journey) > 0);
-    const [worst] = failedJourneys.toSorted(
-      (first, second) => errorRateOf(second) - errorRateOf(first) || first.answeredRatio - second.answeredRatio,
-    );
-    const [first] = unprotectedPaths;
+  advise(node) {
+    const paths = callPathsTo(node).filter((path) => !hasBreaker(path));
     const { availability } = node.metrics;
-    if (first === undefined || worst === undefined || availability === 1) return null;
-    // Divide out the requests that this service fails, to get the journey's availability if it never failed.
-    const availabilityWithout = Math.min(1, worst.answeredRatio / (1 - errorRateOf(worst) * (1 - availability)));
-    const minutesPerYear = (1 - availability) * minutesPerAverageYear;
-    const [withIt, withoutIt] = [formatAvailability(worst.answeredRatio), formatAvailability(availabilityWithout)];
-    const comparison =
-      withIt === withoutIt
-        ? ""
-        : `${worst.name} has ${withIt} availability, and would have ${withoutIt} without this dependency's outages. `;
+    if (paths.length === 0 || availability === 1) return null;
     return {
-      title: `${failedJourneys.map(({ name }) => name).join(", ")} ${failedJourneys.length === 1 ? "fails" : "fail"} whenever ${node.name} is down`,
-      nodes: unprotectedPaths.map(({ from }) => from.id),
-      edges: unprotectedPaths.map(({ call }) => call.id),
-      budgetImpact: {
-        journeys: outageErrorRates,
-        lost: 1,
-        minutesPerYear: expectedDowntimeMinutes(node.metrics),
-      },
-      evidence: {
-        availability: worst.answeredRatio,
-        availabilityWithoutIt: availabilityWithout,
-        availabilityOfService: availability,
-      },
-      impact: `${comparison}${node.name} can be down for ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} per year, and only its provider can fix it.`,
-      detection: `${node.name} error rate above ${formatPercent(0.05)} for one minute. Provider status pages update later.`,
+      nodes: paths.map(({ from }) => from),
+      edges: paths.map(({ call }) => call),
+      impact: `${node.name} can be down for ${formatDowntime(downtimeMinutes(availability))} per year (${formatAvailability(availability)} availability), and only its provider can fix it.`,
+      detection: "An error rate above 5% for one minute. Provider status pages update later.",
       response: "Stop calling the service, serve a degraded response, and notify users.",
       prevention: `${node.readsPerSecond > 0 ? "Serve a fallback, such as the last cached response" : "Queue the calls until the service recovers"}, or add a second provider. A circuit breaker avoids wasted calls during the outage.`,
       ...fallbackProvider(node),
     };
   },
-};
+});
 
 /** Truncates the ID so that it fits in 64 characters with the suffix. */
 const fallbackId = (id: string): string => `${id.slice(-55)}-fallback`;

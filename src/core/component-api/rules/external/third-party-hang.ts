@@ -3,14 +3,14 @@ import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/form
 import { hangMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { roundUpToNice } from "../fixes.ts";
-import { isAlwaysCalled, latencySloMsOf, totalConcurrencyOf } from "../node-queries.ts";
+import { idleThreadsOf, isAlwaysCalled, isBlocking, latencySloMsOf, requestFractionsOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
-import { type CallPath, callPathsTo, maxPathWaitMs } from "./call-path.ts";
+import { edgeFix } from "../rule-helpers.ts";
+import { type CallPath, callPathsTo, hasBreaker, maxPathWaitMs } from "./call-path.ts";
 
 export const thirdPartyHangRule: FailureRule<object> = {
   id: "external.slow",
   title: "Unresponsive third-party service",
-  waitsForReview: true,
   firesWhen:
     "Calls have no timeout, or have no circuit breaker and a timeout long enough to block all of the caller's threads.",
   source: "Nygard 2018, Release It!, ch. 5: timeouts; Little 1961: calls in flight = rate × time.",
@@ -18,7 +18,7 @@ export const thirdPartyHangRule: FailureRule<object> = {
   check({ node }) {
     const worst = maxBy(
       callPathsTo(node)
-        .map((path) => analyzeHang(path))
+        .map(analyzeHang)
         .filter(({ hasNoTimeout, exhaustsThreads }) => hasNoTimeout || exhaustsThreads),
       (item) => item.callsWaiting,
     );
@@ -26,24 +26,13 @@ export const thirdPartyHangRule: FailureRule<object> = {
   },
 };
 
-interface HangAnalysis {
-  readonly path: CallPath;
-  readonly waitMs: number;
-  readonly hasNoTimeout: boolean;
-  /** Number of calls that pile up during one timeout, or during one minute if that's shorter. */
-  readonly callsWaiting: number;
-  /** The caller's idle threads, or null if it uses non-blocking I/O. */
-  readonly spareWorkers: number | null;
-  readonly exhaustsThreads: boolean;
-}
+type HangAnalysis = ReturnType<typeof analyzeHang>;
 
-function analyzeHang(path: CallPath): HangAnalysis {
+function analyzeHang(path: CallPath) {
   const { from, call } = path;
   const waitMs = maxPathWaitMs(path);
-  const spareWorkers =
-    from.settings["holdsWorkerWhileWaiting"] === true
-      ? totalConcurrencyOf(from) * (1 - from.metrics.utilization)
-      : null;
+  const spareWorkers = isBlocking(from) ? idleThreadsOf(from) : null;
+  // The calls that pile up during one timeout, or during one minute if that's shorter.
   const callsWaiting = (call.callsPerSecond * Math.min(waitMs, 60_000)) / 1000;
   return {
     path,
@@ -52,10 +41,7 @@ function analyzeHang(path: CallPath): HangAnalysis {
     callsWaiting,
     spareWorkers,
     // A circuit breaker opens on timeouts, which prevents thread exhaustion.
-    exhaustsThreads:
-      spareWorkers !== null &&
-      callsWaiting >= spareWorkers &&
-      !path.calls.some((pathCall) => pathCall.hasCircuitBreaker),
+    exhaustsThreads: spareWorkers !== null && callsWaiting >= spareWorkers && !hasBreaker(path),
   };
 }
 
@@ -69,9 +55,8 @@ function findingOf(node: NodeFacts, hang: HangAnalysis): Finding {
   const sloMs = (isWaitedFor && latencySloMsOf(call)) || Number.POSITIVE_INFINITY;
   const safeMs = roundUpToNice(2 * normalP99Ms);
   const timeoutMs = sloMs > 1.5 * normalP99Ms ? Math.min(safeMs, sloMs) : safeMs;
-  const isBlocking = spareWorkers !== null;
   // A queue consumer's messages are delayed, not lost.
-  const isLost = isBlocking && from.metrics.backlog === null;
+  const isLost = isBlocking(from) && from.metrics.backlog === null;
   const isOutage = isLost && hang.exhaustsThreads;
   // If every job needs the service, free threads wouldn't finish any.
   const isMinor = !isWaitedFor && from.metrics.backlog !== null && isAlwaysCalled(call);
@@ -85,12 +70,10 @@ function findingOf(node: NodeFacts, hang: HangAnalysis): Finding {
       hasNoTimeout && !isOutage
         ? `${from.name} has no timeout for ${node.name}`
         : `${from.name} runs out of ${unitOf(from)}s if ${node.name} hangs`,
-    nodes: [from.id],
-    edges: calls.map(({ id }) => id),
+    nodes: [from],
+    edges: calls,
     budgetImpact: {
-      journeys: new Map(
-        (isGeneric && !isBlocking ? node : from).visits.map(({ journey, share }) => [journey.id, share]),
-      ),
+      journeys: requestFractionsOf((isGeneric && !isBlocking(from) ? node : from).visits),
       ...(isLost ? { lost: 1 } : { degraded: isGeneric ? 0.1 : 1 }),
       minutesPerYear: hangMinutesPerYear,
     },
@@ -108,14 +91,8 @@ function findingOf(node: NodeFacts, hang: HangAnalysis): Finding {
       ? `${timeoutMs > sloMs ? `A safe timeout exceeds the ${formatDurationMs(sloMs)} SLO, so give these requests their own SLO, or make the call async if they don't need its result. Until then, set` : "Set"} a timeout of about ${formatDurationMs(timeoutMs)}, and add a circuit breaker that opens after repeated timeouts.`
       : "Add a circuit breaker that opens after repeated timeouts, or reduce retries.",
     fix: hasNoTimeout
-      ? {
-          title: `Set a timeout of ${formatDurationMs(timeoutMs)}`,
-          edit: { edgeSettings: { [call.id]: { timeoutMs } } },
-        }
-      : {
-          title: `Add a circuit breaker for ${node.name}`,
-          edit: { edgeSettings: { [call.id]: { circuitBreaker: true } } },
-        },
+      ? edgeFix(`Set a timeout of ${formatDurationMs(timeoutMs)}`, [call], { timeoutMs })
+      : edgeFix(`Add a circuit breaker for ${node.name}`, [call], { circuitBreaker: true }),
   };
 }
 

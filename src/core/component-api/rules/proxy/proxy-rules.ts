@@ -9,8 +9,9 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { hangMinutesPerYear, minutesPerAverageYear } from "../failure-impact.ts";
+import { fails, failsConstantly, hangMinutesPerYear } from "../failure-impact.ts";
 import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import { countTargetInstances, targetsOf } from "./targets.ts";
 
 /** Ejection is reported as the cause if turning it off saves this fraction of the requests. */
@@ -53,10 +54,8 @@ const ejectionCascadeRule: FailureRule<ProxySettings> = {
         lost >= minConstantLoss
           ? `${node.name} ejects working instances of ${main.to.name}`
           : `A few timeouts can make ${node.name} eject all of ${main.to.name}`,
-      nodes: targets.map(({ to }) => to.id),
-      budgetImpact: isActive
-        ? { lost, minutesPerYear: minutesPerAverageYear }
-        : { lost: 1, minutesPerYear: hangMinutesPerYear },
+      nodes: targets.map(({ to }) => to),
+      budgetImpact: isActive ? failsConstantly(lost) : fails(hangMinutesPerYear),
       evidence: { instances, ejectionMs: durationMs, ...(isActive && { shareOfTrafficLost: lost }) },
       impact: isActive
         ? `${trigger} The others get its traffic and fail in turn. ${formatPercent(lost)} of requests fail only because of ejection.`
@@ -73,7 +72,6 @@ const ejectionCascadeRule: FailureRule<ProxySettings> = {
 const deepHealthCheckRule: FailureRule<ProxySettings> = {
   id: "load-balancer.deep-health-check",
   title: "Deep health check can remove all instances",
-  waitsForReview: true,
   firesWhen:
     "Health checks include dependencies, all targets make sync calls to the same component, and the proxy doesn't fail open.",
   source: "Yanacek 2019, Implementing health checks, Amazon Builders’ Library (unverified).",
@@ -96,18 +94,15 @@ const deepHealthCheckRule: FailureRule<ProxySettings> = {
     const { arrivalsPerSecond } = node.metrics;
     return {
       title: `If ${busiestDependency.name} slows down, all instances behind ${node.name} fail their health checks`,
-      nodes: [busiestDependency.id, ...targets.map(({ id }) => id)],
-      budgetImpact: { lost: 1, minutesPerYear: hangMinutesPerYear },
+      nodes: [busiestDependency, ...targets],
+      budgetImpact: fails(hangMinutesPerYear),
       evidence: { instances, ejectionMs, requestsLostPerSecond: arrivalsPerSecond },
       impact: `The health checks of all ${formatCount(instances)} instances use the same dependency. If it or the health endpoint is slow, all instances are removed after ${formatDurationMs(ejectionMs)}. ${node.name} doesn't fail open, so all ${formatRateOf(arrivalsPerSecond)} fail, including requests that could succeed.`,
       detection: `All targets of ${node.name} fail their health checks within one minute.`,
       response: "Disable the health check and suspend automatic instance replacement.",
       prevention:
         "Check only the instance's health, and monitor its dependencies with separate alerts. Or set a fail-open threshold.",
-      fix: {
-        title: "Exclude dependencies from the health check",
-        edit: { nodeSettings: { [node.id]: { healthCheck: "request" } } },
-      },
+      fix: nodeFix("Exclude dependencies from the health check", node, { healthCheck: "request" }),
     };
   },
 };

@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { instancesOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
 /** Returns the outgoing calls that currently carry traffic, excluding replication. */
@@ -10,7 +11,7 @@ export function targetsOf(node: NodeFacts): readonly CallFacts[] {
 export function countTargetInstances(node: NodeFacts, copy?: CallFacts): number {
   return sumBy(
     targetsOf(node).filter((call) => copy === undefined || areCopies(call, copy)),
-    ({ to }) => to.metrics.instances ?? 1,
+    ({ to }) => instancesOf(to),
   );
 }
 

@@ -1,6 +1,7 @@
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
-import type { FailureRule } from "../failure-rule.ts";
+import { checklistRule } from "../checklist-rule.ts";
+import { fails } from "../failure-impact.ts";
 
 export interface DataLifecycleSettings {
   readonly oldData: "not-stated" | "moved-or-deleted" | "kept";
@@ -12,16 +13,16 @@ export interface DataLifecycleSettings {
 /** Estimate: one incident every ten years, with one day to recover. */
 const deletionMinutesPerYear = 144;
 
-export const accidentalDeletionRule: FailureRule<DataLifecycleSettings> = {
+export const accidentalDeletionRule = checklistRule<DataLifecycleSettings>({
   id: "storage.accidental-deletion",
   title: "Accidental deletion",
-  waitsForReview: true,
   firesWhen: "Deleted or overwritten data isn't recoverable, and there's no backup.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 26: soft deletion, backups, early detection.",
-  check({ node, settings }) {
-    const hasBackup = settings.backupEveryHours !== null || settings.archiveEveryMinutes !== null;
-    if (hasBackup || settings.deletedData === "recoverable") return null;
-    if (settings.deletedData === "not-stated") return { needs: ["deletedData"] };
+  setting: "deletedData",
+  safe: ["recoverable"],
+  fix: "Enable soft delete",
+  describe({ node, settings }) {
+    if (settings.backupEveryHours !== null || settings.archiveEveryMinutes !== null) return null;
     const bytesAtRisk = node.growth?.storedBytes ?? 0;
     const writesPerDay = node.writesPerSecond * secondsPerDay;
     const dataAtRisk = [
@@ -30,16 +31,12 @@ export const accidentalDeletionRule: FailureRule<DataLifecycleSettings> = {
     ].join(" and ");
     return {
       title: `Data deleted from ${node.name} can't be recovered`,
-      budgetImpact: { lost: 1, minutesPerYear: deletionMinutesPerYear },
+      budgetImpact: fails(deletionMinutesPerYear),
       evidence: { bytesAtRisk, writesPerDay },
       impact: `A wrong path in a script or a stolen key can destroy ${dataAtRisk === "" ? "all data" : dataAtRisk}. Deletions replicate immediately.`,
       detection: `Deletions in ${node.name} above 10× the count for the same hour last week.`,
       response: "Revoke delete permissions from all keys, then find the key responsible.",
       prevention: `Enable ${node.kind === "block-storage" ? "volume snapshots" : "versioning"} and soft delete. Store a backup that the application's keys can't access.`,
-      fix: {
-        title: "Enable soft delete",
-        edit: { nodeSettings: { [node.id]: { deletedData: "recoverable" } } },
-      },
     };
   },
-};
+});

@@ -2,9 +2,9 @@ import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatDowntimeAgainst } from "#src/core/util/precision.ts";
-import { minutesPerAverageYear } from "../failure-impact.ts";
+import { downtimeMinutes, fails } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
-import type { NodeFacts } from "../rule-facts.ts";
+import { groupOf } from "../node-queries.ts";
 
 export const regionOutageRule: FailureRule<object> = {
   id: "storage.region-outage",
@@ -12,10 +12,11 @@ export const regionOutageRule: FailureRule<object> = {
   waitsForReview: false,
   firesWhen: "A journey misses an availability SLO that single-region storage can't meet.",
   source: "Barroso, Hölzle, and Ranganathan 2018, The Datacenter as a Computer, ch. 7: failure domains.",
-  supersedes: ["structure.single-point-of-failure"],
   check({ node, design }) {
-    const region = regionOf(node);
-    const isReplicated = node.callees.some(({ mode, to }) => mode === "replication" && regionOf(to)?.id !== region?.id);
+    const region = groupOf(node, "region");
+    const isReplicated = node.callees.some(
+      ({ mode, to }) => mode === "replication" && groupOf(to, "region")?.id !== region?.id,
+    );
     const availability = node.metrics.availability * (region?.availability ?? 1);
     const targets = node.visits.flatMap(({ journey }) => {
       const target = availabilityTargetOf(design, journey.definition) ?? 0;
@@ -25,25 +26,17 @@ export const regionOutageRule: FailureRule<object> = {
     });
     const highest = maxBy(targets, (item) => item.target);
     if (isReplicated || highest === undefined) return null;
-    const minutesPerYear = (1 - availability) * minutesPerAverageYear;
-    const regionName = region === null ? "one region" : region.name;
+    const minutesPerYear = downtimeMinutes(availability);
+    const regionName = region?.name ?? "one region";
     return {
       title: `${highest.journey.name} can't meet its availability SLO with ${node.name} only in ${regionName}`,
-      nodes: region === null ? [] : [region.id],
-      budgetImpact: {
-        journeys: new Map(targets.map(({ journey, errorRate }) => [journey.id, errorRate])),
-        lost: 1,
-        minutesPerYear,
-      },
+      nodes: region === undefined ? [] : [region.id],
+      budgetImpact: fails(minutesPerYear, new Map(targets.map(({ journey, errorRate }) => [journey.id, errorRate]))),
       evidence: { availabilityReached: availability, availabilityTarget: highest.target, minutesPerYear },
-      impact: `Single-region storage has ${formatPercent(availability)} availability, but the SLO is ${formatPercent(highest.target)}. For ${highest.journey.name}, that's ${formatDowntimeAgainst(highest.errorRate * minutesPerYear, (1 - highest.target) * minutesPerAverageYear)} of downtime per year against an error budget of ${formatDurationMs((1 - highest.target) * minutesPerAverageYear * 60_000)}.`,
-      detection: `${node.name} error rate above ${formatPercent(0.01)} for one minute.`,
+      impact: `Single-region storage has ${formatPercent(availability)} availability, but the SLO is ${formatPercent(highest.target)}. For ${highest.journey.name}, that's ${formatDowntimeAgainst(highest.errorRate * minutesPerYear, downtimeMinutes(highest.target))} of downtime per year against an error budget of ${formatDurationMs(downtimeMinutes(highest.target) * 60_000)}.`,
+      detection: `${node.name} error rate above 1% for one minute.`,
       response: "Read from a replica in another region if there is one, and buffer writes until the region recovers.",
       prevention: "Add a replica in a second region for read failover, or a cache that can serve without the storage.",
     };
   },
 };
-
-function regionOf({ groups }: NodeFacts): NodeFacts["groups"][number] | null {
-  return groups.find(({ kind }) => kind === "region") ?? null;
-}

@@ -2,6 +2,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { formatBytes, formatDurationMs, formatMoney } from "#src/core/util/format.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { nodeFix } from "../rule-helpers.ts";
 import type { DataLifecycleSettings } from "./accidental-deletion.ts";
 
 /** By convention, cost growth below this fraction of the total monthly cost isn't reported. */
@@ -12,7 +13,6 @@ const largeMonthlyCost = 1000;
 export const storageCostGrowthRule: FailureRule<DataLifecycleSettings> = {
   id: "storage.cost-explosion",
   title: "Growing storage cost",
-  waitsForReview: true,
   firesWhen:
     "Data is never deleted or archived, and growth over the planning horizon adds at least 10% of the monthly cost.",
   source: "The design's price list and data growth.",
@@ -50,10 +50,7 @@ export const storageCostGrowthRule: FailureRule<DataLifecycleSettings> = {
         "Add a lifecycle rule that moves old data to cheaper storage and deletes unneeded data. To model deletion, set its Retention.",
       // Suggest a fix only for storage types that have a cheaper tier in the model.
       ...("oldClass" in node.settings && {
-        fix: {
-          title: "Move old objects to infrequent access storage",
-          edit: { nodeSettings: { [node.id]: { oldClass: "infrequent" } } },
-        },
+        fix: nodeFix("Move old objects to infrequent access storage", node, { oldClass: "infrequent" }),
       }),
     };
   },

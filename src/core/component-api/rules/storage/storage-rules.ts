@@ -1,5 +1,5 @@
+import { eventualConsistencyRule } from "../database/replica-lag.ts";
 import { accidentalDeletionRule } from "./accidental-deletion.ts";
-import { eventualConsistencyRule } from "./eventual-consistency.ts";
 import { largeObjectTimeoutRule } from "./large-object-timeout.ts";
 import { regionOutageRule } from "./region-outage.ts";
 import { storageCostGrowthRule } from "./storage-cost-growth.ts";

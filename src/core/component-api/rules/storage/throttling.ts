@@ -1,7 +1,8 @@
 import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
-import { minutesPerAverageYear } from "../failure-impact.ts";
+import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { instancesOf } from "../node-queries.ts";
 
 export const storageThrottlingRule: FailureRule<object> = {
   id: "storage.throttling",
@@ -13,7 +14,7 @@ export const storageThrottlingRule: FailureRule<object> = {
   check({ node }) {
     const { metrics } = node;
     const { capacityPerSecond, imbalance, offeredUtilization: busiest } = metrics;
-    const instances = metrics.instances ?? 1;
+    const instances = instancesOf(node);
     if (capacityPerSecond === null || busiest <= 1) return null;
     const limitPerSecond = (capacityPerSecond * (imbalance?.busiestOverMean ?? 1)) / instances;
     const askedPerSecond = busiest * limitPerSecond;
@@ -21,7 +22,7 @@ export const storageThrottlingRule: FailureRule<object> = {
     const needed = metrics.instancesRecommended ?? countAtTarget(busiest * instances);
     return {
       title: `${node.name} is throttled by its provider`,
-      budgetImpact: { lost: shareRefused, minutesPerYear: minutesPerAverageYear },
+      budgetImpact: failsConstantly(shareRefused),
       evidence: { askedPerSecond, limitPerSecond, shareRefused, instances },
       impact: `${instances > 1 ? `The busiest of ${formatCount(instances)} partitions` : node.name} receives ${formatRateOf(askedPerSecond)}, but the limit is ${formatRateOf(limitPerSecond)}. Excess requests are rejected or queued.`,
       ...adviceFor(node.kind, limitPerSecond, needed),
