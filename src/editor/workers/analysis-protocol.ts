@@ -19,7 +19,7 @@ const integer = v.pipe(v.number(), v.integer());
 const load = v.pipe(v.number(), v.finite(), v.gtValue(0));
 
 /** Checks only that `nodes`, `edges`, and `journeys` are maps. The main thread validated their contents on load. */
-export const shallowDesignSchema = v.custom<Design>(
+const shallowDesignSchema = v.custom<Design>(
   (value) =>
     typeof value === "object" &&
     value !== null &&
@@ -32,7 +32,7 @@ export const shallowDesignSchema = v.custom<Design>(
 );
 
 /** A shallow check. What-if effects are fully validated when they're applied to the design. */
-export const whatIfEffectsSchema = v.custom<readonly ScenarioEffect[]>(
+const whatIfEffectsSchema = v.custom<readonly ScenarioEffect[]>(
   (value) => Array.isArray(value) && value.every((effect) => typeof effect === "object" && "type" in effect),
 );
 
