@@ -13,8 +13,9 @@ import type {
 import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { table } from "#src/io/report/document.ts";
+import { wrapLine, writeText } from "#src/io/report/write-text.ts";
 import { throwInvalidValue } from "./design-error.ts";
-import { wrapLine } from "./text-layout.ts";
 import type { ScalingSteps } from "./types.ts";
 
 /** A scaling plan starts at today's peak, so it can't end below it. */
@@ -183,12 +184,5 @@ function formatSizeTable(today: Design, plan: ScalingPlan): readonly string[] {
     };
     return [[`   ${nodeName(design, node)}: ${unit}`, ...[-1, ...steps.keys()].map(cellAt)]];
   });
-  const table = [["Sizes", "Today", ...steps.map(({ toLoad }) => formatMultiple(toLoad))], ...rows];
-  const widthOf = (column: number): number => Math.max(...table.map((row) => row[column]?.length ?? 0));
-  return [
-    "",
-    ...table.map((row) =>
-      row.map((cell, column) => (column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column)))).join("  "),
-    ),
-  ];
+  return ["", ...writeText(table(["Sizes", "Today", ...steps.map(({ toLoad }) => formatMultiple(toLoad))], rows))];
 }

@@ -1,44 +1,43 @@
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { measurementsField } from "#src/api/prepare.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { formatTextTable } from "#src/api/text-layout.ts";
 import { analyzeGuesses, formatGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes, withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
 import { costLineTitle, costOwnerName, formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
-import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { describeUnsolved } from "#src/core/metrics/text/describe-unsolved.ts";
 import {
   describeLimitWithoutScaling,
   describePartialCoverage,
   formatHeadline,
-  formatJourneyAvailability,
   formatSlo,
   missedSlos,
 } from "#src/core/metrics/text/format-verdict.ts";
 import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
-import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { descending } from "#src/core/util/collections.ts";
-import { formatCount, formatMultiple, inSentence } from "#src/core/util/format.ts";
+import { formatCount, formatMultiple, inSentence, NO_VALUE } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { type Blocks, table, titled } from "#src/io/report/document.ts";
+import { dataTable, metricCells } from "#src/io/report/tables/data-table.ts";
+import { journeyColumns, peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
+import { shardTable } from "#src/io/report/tables/shard-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { formatFindingLines } from "./finding-lines.ts";
 import type { ImportFlags } from "./import-options.ts";
@@ -106,7 +105,8 @@ async function printAnalysis(
   } else {
     print(await formatSummary(state, report, options.all === true));
     const [headings, rows] = comparisonTable(design, measurementsField(design).measurements ?? []);
-    if (rows.length > 0) print(["", "Predicted and measured", ...formatTextTable(headings, rows)].join("\n"));
+    if (rows.length > 0)
+      print(["", ...writeText(titled(2, "Predicted and measured", table(headings, rows)))].join("\n"));
   }
   const { strict = false, check = false } = options;
   const coverage = describePartialCoverage(design, report.verdict);
@@ -130,12 +130,32 @@ function formatBill({ design }: SolvedState, report: AnalysisReport, showAll: bo
   return [...rows.slice(0, maxBillRows), `  Use --all to list ${rows.length - maxBillRows} more items.`];
 }
 
+function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
+  const hasHeldBack = nodes.some(isHeldBack);
+  const rows = nodes
+    .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
+    .map((node) => {
+      const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
+      return {
+        Component: nodeName(design, node.id),
+        ...columns("arrivalsPerSecond"),
+        ...(hasHeldBack && columns("demandPerSecond")),
+        Utilization: cell("utilization", { text: formatNodeUtilization(design, node) }),
+        ...columns("waitMs.mean", "residenceMs.p99", "headroom"),
+        "Instances for 70%": isVendorScaled(design.nodes.get(node.id)) ? NO_VALUE : cell("instancesNeeded"),
+        ...columns("monthlyCost"),
+        Limit: node.limitingResource ?? "",
+      };
+    });
+  return dataTable("Components", rows);
+}
+
 const targetLabels = { met: "met", missed: "MISSED", "not evaluated": "NOT EVALUATED", none: "none set" } as const;
 
 /** `report` is the refined report. Trials compare their results with the analytic one in `state`. */
 async function formatSummary(state: SolvedState, report: AnalysisReport, showAll: boolean): Promise<string> {
   const { design } = state;
-  const { offeredPerSecond, completedPerSecond, p50, p95, p99 } = journeyMetrics;
+
   const unsolved = describeUnsolved(design, report);
   const lines = [
     ...(unsolved === null ? [] : [`${unsolved.summary}. ${unsolved.cause}.`]),
@@ -167,60 +187,34 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
     "",
   );
   lines.push(
-    ...formatTextTable(
-      ...buildMetricTable<JourneyReport>(
-        report.journeys,
-        [["Journey", ({ id }) => journeyName(design, id)]],
-        [offeredPerSecond, completedPerSecond, p50, p95, p99],
-        [
-          ["Availability", (journey) => formatJourneyAvailability(report.verdict, journey)],
-          ["SLOs", (journey) => withRouteNote(targetLabels[journeySloVerdict(journey)], design, journey.id)],
-        ],
+    ...writeText(
+      dataTable(
+        "Journeys",
+        report.journeys.map((journey) => ({
+          ...journeyColumns(design, report, journey, "offeredPerSecond", "completedPerSecond", "p50", "p95", "p99"),
+          SLOs: withRouteNote(targetLabels[journeySloVerdict(journey)], design, journey.id),
+        })),
       ),
     ),
     ...(report.journeys.some(({ errorRate, latencyMs }) => (errorRate ?? 0) > 0.01 && latencyMs.p99 !== null)
       ? ["Latencies cover only successful requests, so they can fall if slow requests time out."]
       : []),
     "",
-    ...formatTextTable(
-      ...buildMetricTable<NodeReport>(
-        report.nodes.filter(({ capacityPerSecond }) => capacityPerSecond !== null),
-        [["Component", ({ id }) => nodeName(design, id)]],
-        [
-          nodeMetrics.arrivalsPerSecond,
-          ...(report.nodes.some(isHeldBack) ? [nodeMetrics.demandPerSecond] : []),
-          { ...nodeMetrics.utilization, replacement: (node) => formatNodeUtilization(design, node) },
-          nodeMetrics["waitMs.mean"],
-          nodeMetrics["residenceMs.p99"],
-          nodeMetrics.headroom,
-          {
-            ...nodeMetrics.instancesNeeded,
-            read: (node) => (isVendorScaled(design.nodes.get(node.id)) ? null : node.instancesNeeded),
-          },
-          nodeMetrics.monthlyCost,
-        ],
-        [["Limit", ({ limitingResource = "" }) => limitingResource]],
-      ),
-    ),
+    ...writeText(componentTable(design, report)),
     ...report.nodes.flatMap((node) => describeReplicatedArrivals(design, report, node) ?? []),
   );
   const refinement = describeRefinement(design, report);
   if (refinement.length > 0) lines.push("", ...refinement);
-  const backlogs = report.nodes.flatMap(({ id, peakBacklog }) => (peakBacklog ? [{ id, ...peakBacklog }] : []));
-  if (backlogs.length > 0) {
-    const table = buildMetricTable(
-      backlogs,
-      [["Backlog in a peak", ({ id }) => nodeName(design, id)]],
-      Object.values(peakBacklogMetrics),
-    );
-    lines.push("", ...formatTextTable(...table));
-  }
+  const backlogs = report.nodes.flatMap(({ id, peakBacklog }) =>
+    peakBacklog ? { "Backlog in a peak": nodeName(design, id), ...peakBacklogColumns({ id, ...peakBacklog }) } : [],
+  );
+  if (backlogs.length > 0) lines.push("", ...writeText(dataTable("Backlogs", backlogs)));
   const autoSized = report.nodes.filter((node) => node.autoSized);
   const counts = autoSized.map(({ id, instances }) => `${nodeName(design, id)} × ${formatCount(instances)}`);
   if (counts.length > 0) lines.push("", `Auto-sized instances: ${counts.join(", ")}.`);
   lines.push(...describeAssumedMachines(design, report));
-  for (const shards of report.data.sharding.flatMap((sharding) => shardTable(design, sharding) ?? []))
-    lines.push("", shards.caption, ...formatTextTable(...formatShardTable(shards)));
+  const shards = report.data.sharding.flatMap((sharding) => shardTable(design, sharding));
+  if (shards.length > 0) lines.push("", ...writeText(shards));
   const warnings = formatTrafficWarnings(design);
   if (warnings.length > 0) lines.push("", ...warnings);
   const questions = formatQuestions(design, askQuestions(state, likely), "To answer one, add its text to the design.");

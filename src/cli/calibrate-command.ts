@@ -2,7 +2,6 @@ import { basename } from "node:path";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration, formatReadings } from "#src/api/calibration-summary.ts";
 import { DesignError } from "#src/api/design-error.ts";
-import { formatTextTable } from "#src/api/text-layout.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { isMatch } from "#src/core/calibration/format-comparison.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -33,7 +32,7 @@ export function printReadings(files: readonly string[], isJson: boolean, print: 
   print(
     isJson
       ? JSON.stringify({ format: "plimsoll-readings", version: 1, readings }, null, 2)
-      : formatReadings(readings, formatTextTable).join("\n"),
+      : formatReadings(readings).join("\n"),
   );
 }
 
@@ -54,7 +53,7 @@ export async function calibrateFile(
     const isFitted = report.refusals.length === 0 && metrics.length > 0 && metrics.every(isMatch);
     const hint =
       out === undefined && report.changes.length > 0 ? ["", "To save the calibrated design, add --out FILE."] : [];
-    const summary = [...formatCalibration(original, report, formatTextTable), ...hint].join("\n");
+    const summary = [...formatCalibration(original, report), ...hint].join("\n");
     if (out !== undefined) writeOutput(out, printDesignFile(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
     else print(json ? JSON.stringify(report, null, 2) : summary);

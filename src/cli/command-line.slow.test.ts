@@ -159,7 +159,7 @@ describe("analyze", () => {
     expect(plimsoll("analyze", "shop.plimsoll.json").stdout).not.toContain("With this scenario");
     const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--scenario", "rush");
     expect(stdout).toMatch(
-      /With this scenario: \d new risks?.*\n {2}new: .*Load [\d.]+×\. Traffic to \S+ changed from 100\sreq\/s to \d+\sreq\/s/,
+      /With this scenario:\n\d new risks?.*\n\n {2}- New \(\w+\): .*Load [\d.]+×\. Traffic to \S+ changed from 100\sreq\/s to \d+\sreq\/s/,
     );
   });
 

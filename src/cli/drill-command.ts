@@ -2,7 +2,6 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import {
@@ -11,11 +10,13 @@ import {
   checklistTitles,
   countOpenQuestions,
 } from "#src/core/what-if/drill/checklist.ts";
-import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
+import { buildDrill, type Drill, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { isNodeOutage, type Outage } from "#src/core/what-if/outage.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
+import { drillList } from "#src/io/report/sections/failure-details.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
@@ -83,12 +84,10 @@ export async function printDrills(
   );
 }
 
-function formatDrill(design: Design, { consequence, answers, own, alike }: PrintedDrill): string {
-  const similarNote = alike.length === 0 ? "" : ` The same applies to ${nodeNames(design, alike).join(", ")}.`;
-  return [
-    `What happens if ${formatOutageName(design, consequence.loss)} fails?${similarNote}`,
-    ...failureSteps.map((step) => `  ${stepTitles[step].title}: ${own[step] ?? answers[step]}`),
-  ].join("\n");
+function formatDrill(design: Design, drill: PrintedDrill): string {
+  const similar = drill.alike.length === 0 ? "" : ` The same applies to ${nodeNames(design, drill.alike).join(", ")}.`;
+  const title = `What happens if ${formatOutageName(design, drill.consequence.loss)} fails?${similar}`;
+  return [title, ...writeText(drillList(design, drill))].join("\n");
 }
 
 function formatChecklist(name: string, open: number, items: readonly ChecklistItem[]): string {

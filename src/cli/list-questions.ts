@@ -1,5 +1,6 @@
-import { formatTextTable } from "#src/api/text-layout.ts";
 import { searchQuestions } from "#src/features/interview/model/questions/search-questions.ts";
+import { dataTable } from "#src/io/report/tables/data-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 
 /** Formats the built-in questions that match a search, best match first. An empty search lists all of them. */
@@ -12,15 +13,13 @@ export function listQuestions(search: string, asJson: boolean): string {
       2,
     );
   if (matches.length === 0) return `No question matches "${search}". Try fewer words, or omit --search to list all.`;
-  const rows = matches.map(({ entry }) => [entry.id, entry.title, entry.levels.join(", ")]);
-  const names = matches.map(({ entry, relatedTo }) =>
-    relatedTo === null ? entry.aliases.join(", ") : `related: similar to ${relatedTo}`,
-  );
-  // The last column is appended, because a table would right-align it.
-  const lastColumn = ["Also known as", ...names];
-  return formatTextTable(["Question", "Title", "Levels"], rows)
-    .map((line, index) => `${line}  ${lastColumn[index]}`)
-    .join("\n");
+  const rows = matches.map(({ entry, relatedTo }) => ({
+    Question: entry.id,
+    Title: entry.title,
+    Levels: entry.levels.join(", "),
+    "Also known as": relatedTo === null ? entry.aliases.join(", ") : `related: similar to ${relatedTo}`,
+  }));
+  return writeText(dataTable("Questions", rows)).join("\n");
 }
 
 /** Suggests the questions that a name such as "whatsapp" could mean, or lists every ID if there are none. */

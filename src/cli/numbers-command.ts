@@ -1,10 +1,12 @@
 import { catalog } from "#library/catalog.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
-import { formatTextTable } from "#src/api/text-layout.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import type { EstimateGroup } from "#src/core/planning/estimates/estimate-row.ts";
+import { formatActualValue } from "#src/io/report/sections/estimates.ts";
+import { dataTable } from "#src/io/report/tables/data-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { readDesign } from "./read-design.ts";
 
 /**
@@ -24,13 +26,11 @@ export async function printEstimates(file: string, asJson: boolean, print: (text
 }
 
 function formatGroup({ title, rows, missing }: EstimateGroup): string {
-  const lines = formatTextTable(
-    [title, "", "in design"],
-    rows.map((row) => [
-      `  ${row.title}`,
-      row.text,
-      row.drawn === null ? "" : `${row.drawn.text}${row.drawn.state === "short" ? " (insufficient)" : ""}`,
-    ]),
-  );
-  return [...(rows.length === 0 ? [title] : lines), ...(missing === null ? [] : [`  ${missing}`])].join("\n");
+  const cells = rows.map((row) => ({
+    [title]: `  ${row.title}`,
+    Estimate: row.text,
+    "In this design": formatActualValue(row.drawn),
+  }));
+  const lines = rows.length === 0 ? [title] : writeText(dataTable(title, cells));
+  return [...lines, ...(missing === null ? [] : [`  ${missing}`])].join("\n");
 }

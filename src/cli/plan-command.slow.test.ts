@@ -43,8 +43,10 @@ test("plan prints each change with its reason, and passes --check", () => {
   expect(status).toBe(0);
   // Two instances with a capacity of 200 req/s get 90 req/s each, so p99 = ln(100) / (200 − 90) s = 42 ms.
   expect(stdout).toContain("Adding 1 instance handles peak load.");
-  expect(stdout).toMatch(/api: 1 → 2\. With only 1, it would run at 90% utilization, above the 70% target\./u);
-  expect(stdout).toMatch(/p99 of buy: 230\sms → 42\sms \(SLO: 60\sms\)/u);
+  expect(stdout).toMatch(
+    /api: 1 → 2 instances, .*\. With only 1, it would run at 90% utilization, above the 70% target\./u,
+  );
+  expect(stdout).toMatch(/p99 of buy \(SLO: 60\sms\) +230\sms +42\sms/u);
   const { changes } = JSON.parse(plimsoll("plan", "shop.plimsoll.json", "--load", "2", "--json").stdout);
   expect(changes).toMatchObject([{ node: "api", from: 1, to: 3, because: { of: "headroom", node: "api" } }]);
 });

@@ -7,17 +7,14 @@ import { type Recording, removePrivateEvents } from "#src/features/interview/mod
 import { writeAiReview } from "#src/features/interview/model/report/ai-review.ts";
 import { compareWithReference } from "#src/features/interview/model/report/compare-with-reference.ts";
 import { buildInterviewReport } from "#src/features/interview/model/report/interview-report.ts";
+import { summaryBlocks } from "#src/features/interview/model/report/summary-blocks.ts";
 import type { ReviewArea } from "#src/features/interview/model/round/assessment.ts";
-import { formatAreaBasis } from "#src/features/interview/model/rubric/area-levels.ts";
 import { mergeByCause, type ReviewItem, sourceLabels } from "#src/features/interview/model/rubric/review-item.ts";
 import { expectedScore } from "#src/features/interview/model/rubric/rubric.ts";
-import {
-  disclaimer,
-  type InterviewSummary,
-  summarizeInterview,
-} from "#src/features/interview/model/rubric/summarize-interview.ts";
+import { type InterviewSummary, summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { formatErrorLine, InvalidInputError } from "./cli-errors.ts";
 import { readBytes } from "./read-design.ts";
 import { resolveQuestion } from "./resolve-question.ts";
@@ -106,17 +103,6 @@ function toReviewJson({ level, explanation, basis, criteria, areas, nextSteps }:
   };
 }
 
-function formatSummary({ label, explanation, basis, areas, nextSteps }: InterviewSummary): readonly string[] {
-  return [
-    `Level reached: ${label}. ${explanation}`,
-    `${basis} ${disclaimer}`,
-    "",
-    ...areas.map((area) => `${area.title}: ${area.label}. ${formatAreaBasis(area)}`.trim()),
-    ...(nextSteps.length === 0 ? [] : ["", "Next steps:"]),
-    ...nextSteps.map(({ change, why, where }, index) => `${index + 1}. ${change} ${why} Where: ${where}.`),
-  ];
-}
-
 /** Prints the level, next steps, and checks. Returns true if the final design misses a criterion. */
 export async function evaluateRecording(
   file: string,
@@ -150,7 +136,7 @@ export async function evaluateRecording(
   print(
     options.json === true
       ? JSON.stringify(jsonOutput, null, 2)
-      : [...formatSummary(summary), "", headline, ...lines].join("\n"),
+      : [...writeText(summaryBlocks(summary)), "", headline, ...lines].join("\n"),
   );
   return (
     !analysis.isAttempted ||

@@ -1,10 +1,10 @@
 import { formatMillions, simulateDesign } from "#src/api/simulate-design.ts";
+import { formatSimulationSummary } from "#src/api/simulation-summary.ts";
 import type { SimulateOptions } from "#src/api/types.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
-import { formatSimulationSummary } from "./simulation-summary.ts";
 
 const PROGRESS_AFTER_MS = 1000;
 /** Progress lines in a log are timed by CPU time, so that a short run prints none even on a busy machine. */

@@ -1,27 +1,24 @@
 import { catalog } from "#library/catalog.ts";
 import { answerDesign, withOutages } from "#src/api/answer-design.ts";
-import { formatAnswerSummary } from "#src/api/answer-summary.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
 import { whatIfFormat } from "#src/api/results.ts";
-import { formatTextTable } from "#src/api/text-layout.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { formatMultiple, formatUtilization } from "#src/core/util/format.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
 import {
-  conclusiveRemovals,
   describeConsequence,
-  describeRemoval,
-  formatOutageErrors,
   formatOutageName,
-  formatOutageVerdict,
-  formatSlowestP99,
   formatWhatIfHeadline,
   likelyOutages,
   scenarioResults,
 } from "#src/core/what-if/format-what-if.ts";
 import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
+import { type Blocks, heading, text, titledList } from "#src/io/report/document.ts";
+import { answerBlocks } from "#src/io/report/tables/answer-tables.ts";
+import { outageTable, removalList, sortByImpact } from "#src/io/report/tables/outage-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { exitCodes } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
@@ -51,13 +48,17 @@ function printAnswer(design: Design, options: WhatIfCommandOptions, print: Print
   tuneV8ForShortRun({ isFullReport: false });
   const answered = withProgress("Steps computed", answerDesign(design, options));
   const applied = scenario === undefined ? "" : `, scenario: ${design.scenarios.get(scenario)?.name ?? scenario}`;
-  const heading = `${design.name} at ${formatMultiple(load)} peak load${applied}`;
+  const { answer } = answered;
+  const subject = `${design.name} at ${formatMultiple(load)} peak load${applied}`;
   print(
     json === true
       ? JSON.stringify(withProgress("Analyzing outages", withOutages(answered, options)), null, 2)
-      : [heading, ...formatAnswerSummary(answered.answer, textWidth())].join("\n"),
+      : writeText(
+          [...text(subject), heading(2, `What if: ${answer.title}`), ...answerBlocks(answer)],
+          textWidth(),
+        ).join("\n"),
   );
-  return answered.answer.outcome === "bad";
+  return answer.outcome === "bad";
 }
 
 /** Returns true if the design can't survive one of the outages. */
@@ -75,47 +76,25 @@ function printOutages(file: string, design: Design, options: WhatIfCommandOption
 }
 
 function formatSummary(design: Design, result: WhatIf): string {
-  const smallestOutages = likelyOutages(result);
-  const rows = smallestOutages.map((consequence) => {
-    const { loss, verdict, saturated, fullestNext } = consequence;
-    const busiest = saturated[0] ?? fullestNext;
-    return [
-      formatOutageName(design, loss),
-      verdict === "lost" ? "DOWN" : formatOutageVerdict(result, consequence),
-      formatOutageErrors(consequence).join(" "),
-      busiest === null ? "" : `${nodeName(design, busiest.node)} ${formatUtilization(busiest.utilization)}`,
-      formatSlowestP99(design, consequence).toReversed().join(": "),
-    ];
-  });
+  const outages = likelyOutages(result);
   const { singlePoints, managedServices } = result;
-  const listLine = (title: string, ids: readonly string[]) =>
-    ids.length === 0 ? [] : [`${title}: ${nodeNames(design, ids).join(", ")}`];
-  const harmful = smallestOutages.filter(
-    ({ verdict, loss }) => verdict !== "fine" || (loss.withoutZones ?? []).length > 0,
-  );
-  return [
-    `${design.name} at ${formatMultiple(result.load)} peak load`,
-    `${formatWhatIfHeadline(result)}.`,
-    ...listLine(
+  const nameLine = (title: string, ids: readonly string[]): Blocks =>
+    text(ids.length === 0 ? "" : `${title}: ${nodeNames(design, ids).join(", ")}`);
+  const harmful = outages.filter(({ verdict, loss }) => verdict !== "fine" || loss.withoutZones?.length);
+  return writeText([
+    ...text(`${design.name} at ${formatMultiple(result.load)} peak load`),
+    ...text(`${formatWhatIfHeadline(result)}.`),
+    ...nameLine(
       "Single points of failure",
       singlePoints.filter((id) => !managedServices.includes(id)),
     ),
-    ...listLine("Managed services and vendors", managedServices),
-    "",
-    ...formatTextTable(["Outage", "", "errors", "busiest component", "p99 change"], rows),
-    ...harmful.flatMap((consequence) => [
-      "",
-      `If ${formatOutageName(design, consequence.loss)} fails:`,
-      ...describeConsequence(design, consequence).map((line) => `  ${line}`),
-    ]),
-    ...scenarioResults(result).flatMap((consequence) => [
-      "",
-      `Scenario "${formatOutageName(design, consequence.loss)}":`,
-      ...describeConsequence(design, consequence).map((line) => `  ${line}`),
-    ]),
-    ...(conclusiveRemovals(result).length === 0 ? [] : ["", "Can the component be removed?"]),
-    ...conclusiveRemovals(result).map(
-      (candidate) => `  ${nodeName(design, candidate.node)}: ${describeRemoval(design, candidate)}`,
-    ),
-  ].join("\n");
+    ...nameLine("Managed services and vendors", managedServices),
+    ...outageTable(design, result, sortByImpact(outages)),
+    ...[...harmful, ...scenarioResults(result)].flatMap((consequence) => {
+      const name = formatOutageName(design, consequence.loss);
+      const title = consequence.loss.scope === "scenario" ? `Scenario "${name}":` : `If ${name} fails:`;
+      return titledList(title, describeConsequence(design, consequence));
+    }),
+    ...removalList(design, result),
+  ]).join("\n");
 }

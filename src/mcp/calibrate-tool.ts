@@ -9,9 +9,6 @@ import { type McpEnvironment, pathWithin, readRegularFile, writeDesignFile } fro
 import { formatLoadNotes, loadDesignArgument, withIds } from "./load-design.ts";
 import type { ToolArguments, ToolResponse } from "./tool.ts";
 
-const formatTable = (headings: readonly string[], rows: readonly (readonly string[])[]) =>
-  [headings, ...rows].map((cells) => cells.join(" | "));
-
 /** Calibrates a design, and saves it if the caller proves with `replaces` that it has seen the current file. */
 export async function calibrateWithResults(args: ToolArguments, environment: McpEnvironment): Promise<ToolResponse> {
   const { folder } = environment;
@@ -24,7 +21,7 @@ export async function calibrateWithResults(args: ToolArguments, environment: Mcp
     readRuns(basename(name), readRegularFile(pathWithin(folder, "results", name), maxLoadTestBytes)),
   );
   const { report, design } = calibrateDesign(original, readings, withIds(original, options));
-  const summary = formatCalibration(original, report, formatTable);
+  const summary = formatCalibration(original, report);
   const changes = report.changes.map(({ text: { component, setting, before, after } }) => ({
     component,
     setting,

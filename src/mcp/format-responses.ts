@@ -4,6 +4,7 @@ import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { allWarnings } from "#src/api/read-warnings.ts";
+import { simulationTable } from "#src/api/simulation-summary.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import type { Circumstances } from "#src/api/types.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
@@ -18,25 +19,28 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { formatDefaultSource } from "#src/core/metrics/definitions/assumptions.ts";
 import { bottleneckOf, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikelyLines } from "#src/core/metrics/text/likely-text.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import { listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
+import { formatRiskCount } from "#src/core/risks/open-risks.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import { describeConsequence, formatOutageName, formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { formatFix, formatRiskText } from "#src/io/report/block-format.ts";
+import { formatFix } from "#src/io/report/block-format.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { solutionLabels } from "#src/io/report/sections/appendix.ts";
-import { formatKeyRisksTitle, keyMetrics, keyRisks } from "#src/io/report/sections/summary-page.ts";
 import { buildSloRows, verdictOf } from "#src/io/report/sections/verdict.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import type { ToolArguments, ToolResponse } from "./tool.ts";
 
 export const analyticModelNote =
@@ -78,6 +82,8 @@ export function formatKindSettings(id: string, withHelp: boolean): ToolResponse 
   return { lines, data: { settings: form.map(({ name }) => name), presets: presets.map((preset) => preset.id) } };
 }
 
+const maxRisks = 3;
+
 export function formatAnalysisResponse(
   design: Design,
   options: ToolArguments,
@@ -88,28 +94,35 @@ export function formatAnalysisResponse(
   const shown = refinedReport(state);
   const report = withOfferedFixes(shown, offeredFixes(state, shown));
   const likely = likelyRanges(state, { shown: report });
-  const context = { design, catalog, report, likely, whatIf: null, whatIfEffects: [], writtenOn: "" };
+  const context = { design, catalog, report, likely };
   const entries = listedRisks(report.risks);
-  const top = entries.slice(0, keyRisks(context).length);
+  const top = entries.slice(0, maxRisks);
   const listsAll = isDetailed || options.allRisks === true;
   const risks = listsAll ? entries.flatMap(membersOf) : top;
   const results = [
     verdictOf(context),
-    ...keyMetrics(context).map(({ value, label, explanation }) => `${value} ${label}. ${explanation}`),
+    ...Object.values(headlineTiles(design, report, null)).map(
+      ({ label, value, unit, subject = "", detail, description = "" }) =>
+        `${label}: ${`${value} ${unit}`.trim()} (${subject}${detail}). ${description}`.trimEnd(),
+    ),
     ...limitsOf(report)
       .breakingLoads.slice(0, 3)
       .map(
         ({ node, load }) => `Saturates at ${formatRateAndLoad(report, load)}: ${nodeName(design, node)} (ID ${node})`,
       ),
     ...formatLikelyLines(design, report, likely, { calibrator: "calibrate_design", withAllInputs: isDetailed }),
-    listsAll && entries.length > 0
-      ? `Risks (${entries.length}), with related ones indented:`
-      : `${formatKeyRisksTitle(context)}.${top.length < entries.length ? ' Pass "allRisks" for the rest.' : ""}`,
+    entries.length === 0
+      ? "No open risks."
+      : listsAll
+        ? `Risks (${entries.length}), with related ones indented:`
+        : top.length < entries.length
+          ? `Top ${maxRisks} of ${formatRiskCount(entries.length)}. Pass "allRisks" for the rest.`
+          : `${formatRiskCount(entries.length)}.`,
     ...(listsAll ? entries : top).flatMap((entry) =>
       (listsAll ? membersOf(entry) : [entry]).map((risk, index) => {
-        const { title, fix } = formatRiskText({ ...risk, fix: formatFix(risk.fix) });
-        const details = options.allRisks || top.includes(entry) ? `${risk.impact} ${fix}` : formatFix(risk.fix);
-        return `${index > 0 ? "  " : ""}${title} ${details}${risk.fix ? ` (ID "${findingKey(risk)}")` : ""}`.trimEnd();
+        const remedy = formatFix(risk.fix) || (risk.prevention && `Prevention: ${risk.prevention}`);
+        const details = options.allRisks || top.includes(entry) ? `${risk.impact} ${remedy}` : formatFix(risk.fix);
+        return `${index > 0 ? "  " : ""}${severityTitles[risk.severity]}: ${risk.title}. ${details}${risk.fix ? ` (ID "${findingKey(risk)}")` : ""}`.trimEnd();
       }),
     ),
     ...buildSloRows(context).map(
@@ -172,25 +185,13 @@ export function formatAnalysisResponse(
   return { lines, data };
 }
 
-export function formatSimulationResponse(design: Design, { report, comparison }: DesignRunReport): ToolResponse {
-  const formatters = { ms: formatDurationMs, ratio: formatPercent, perSecond: formatRate, count: String };
-  const reportedMetrics = ["completedPerSecond", "errorRate", "p50", "p99"];
-  const rows = comparison.rows.filter(({ part, figure }) =>
-    part.type === "journey" ? reportedMetrics.includes(figure) : figure === "utilization",
-  );
+export function formatSimulationResponse(design: Design, run: DesignRunReport): ToolResponse {
+  const { report, comparison } = run;
   const lines = [
     `Simulated ${report.replications} × ${report.seconds} s with seed ${report.seed}. ± shows the 95% confidence interval. ${comparison.withoutTheory ?? ""}`.trim(),
     summarizeCompletion(design, report),
-    // A scenario that changes over time has no analytic results to compare with, so list the simulated metrics alone.
-    ...(rows.length > 0 ? [] : report.journeys).map(
-      ({ id, offeredPerSecond, completedPerSecond, errorRate, latencyMs: { p50, p99 } }) =>
-        `${journeyName(design, id)}: offered ${formatRateOf(offeredPerSecond)}, completed ${formatRateOf(completedPerSecond)}, error rate ${formatPercent(errorRate)}, p50 ${formatDurationMs(p50.value)}, p99 ${formatDurationMs(p99.value)}`,
-    ),
-    ...rows.map(({ part, figure, unit, measured, theory, verdict }) => {
-      const format: (amount: number | null) => string = formatters[unit];
-      const name = (part.type === "journey" ? journeyName : nodeName)(design, part.id);
-      return `${name}, ${figure}: ${format(measured.value)} ± ${format(measured.halfWidth95)}${theory === null ? "" : `; analytic ${format(theory)} (${verdict})`}`;
-    }),
+    // Padding would use up the response's size limit.
+    ...writeText(simulationTable(design, run, true)).map((line) => line.replace(/ {2,}/g, " | ")),
   ];
   const journeys = report.journeys.map(({ id, offeredPerSecond, completedPerSecond, errorRate, latencyMs }) => ({
     id,

@@ -66,7 +66,9 @@ test("MCP tools respond within the size limit and name the method behind their m
   expect(await callTool("analyze_design", { design, detail: "parts" })).toMatch(
     /Max throughput: .*\((?:exact|approximation): .*→ PostgreSQL/s,
   );
-  expect(await callTool("simulate_design", { design, seconds: 5 })).toMatch(/^Simulated .*p50: .* ± .*analytic/s);
+  expect(await callTool("simulate_design", { design, seconds: 5 })).toMatch(
+    /^Simulated .*± \| Analytic.*\| p50 \| \d/s,
+  );
   expect(await callTool("what_if", { design, without: "PostgreSQL" })).toContain("If PostgreSQL fails: ");
   expect(await callTool("plan_instances", { design, load: 50 })).toMatch(/API: 2 → \d/);
   expect(JSON.stringify(await client.readResource({ uri: "plimsoll://templates/url-shortener" }))).toContain(
@@ -79,7 +81,7 @@ test("calibrate_design saves the fit only with the file's fingerprint, and reads
   await callTool("save_design", { design, file });
   const args = { file, component: "api", measurements: [{ ratePerSecond: 100, meanMs: 40 }] };
   const preview = await callTool("calibrate_design", args);
-  expect(preview).toMatch(/Mean \| 40\sms \| .* \| 40\sms \| 0%/);
+  expect(preview).toMatch(/Mean +40\sms .* 40\sms +0%/);
   expect(await callTool("calibrate_design", { ...args, replaces: "stale" })).toMatch(/^Rejected: replaces/);
   expect(await callTool("calibrate_design", { file, results: ["../k6.json"] })).toMatch(/^Rejected: .*outside/);
   expect(readFileSync(join(folder, file), "utf8")).not.toContain("measurements");
@@ -100,7 +102,7 @@ test("simulate_design reports results for a scenario that changes over time", as
     scenarios: [{ id: "outage", effects: [{ type: "down", target: "api", atMs: 5000 }] }],
   };
   expect(await callTool("simulate_design", { design: outage, scenario: "outage", seconds: 10 })).toMatch(
-    /Failing: (?:4[89]|5[01])[\d.]*% of requests completed.*browse: offered .*error rate/su,
+    /Failing: (?:4[89]|5[01])[\d.]*% of requests completed.*browse \| Error rate \| \d/su,
   );
 });
 

@@ -1,9 +1,10 @@
 import { answerDesign } from "#src/api/answer-design.ts";
-import { formatAnswerSummary } from "#src/api/answer-summary.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
 import type { TimedImpact } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { answerBlocks } from "#src/io/report/tables/answer-tables.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { analyticModelNote, formatWhatIfResponse } from "./format-responses.ts";
 import { runCancelable, type ToolArguments, type ToolContext, type ToolResponse } from "./tool.ts";
 
@@ -13,7 +14,7 @@ export async function answerWhatIf(design: Design, args: ToolArguments, context:
   const { answer, spike } = await runCancelable(answerDesign(design, args), args, context);
   const { outcome, result, reason, impact, fixes } = answer;
   return {
-    lines: [analyticModelNote, ...formatAnswerSummary(answer)],
+    lines: [analyticModelNote, `What if: ${answer.title}`, ...writeText(answerBlocks(answer))],
     data: {
       outages: [],
       answer: {

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { analyze, readDesign } from "#src/api/api.ts";
-import { keyMetrics } from "#src/io/report/sections/summary-page.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { jsonSchema, schemaText } from "#src/io/schema/json-schema.ts";
 import { contextOf } from "#tests/support/io/report.ts";
@@ -76,7 +76,9 @@ test("the manual's index lists the pages by task, each with its first sentence",
 
 test("the README has the current URL shortener metrics and list of pages", async () => {
   const context = contextOf(await templateDesign("url-shortener"));
-  const metrics = keyMetrics(context).map(({ value, label }) => `**${value}** ${label}`);
+  const metrics = Object.values(headlineTiles(context.design, context.report, null)).map(
+    ({ label, value, unit }) => `${label}: **${`${value} ${unit}`.trim()}**`,
+  );
   const headline = `> ${verdictOf(context)}\n>\n> ${metrics.join(" · ")}`;
   const topics = formatTable(
     ["Topic", "Pages"],

@@ -119,7 +119,7 @@ test("the version history has no accessibility violations", async ({ page }) => 
   await page.keyboard.press("Delete");
   await expect(componentNode(page, "Link cache")).toHaveCount(0);
   await page.keyboard.press("Shift+H");
-  await expect(page.getByRole("row", { name: /^Max throughput .* worse$/ })).toBeVisible();
+  await expect(page.getByRole("row", { name: /^Max throughput .*\(worse\)$/ })).toBeVisible();
   await expectNoViolations(page, "the list of changes");
   await page.getByRole("group", { name: "Version shown on canvas" }).getByLabel("Before").check();
   await componentNode(page, "Link cache").click();

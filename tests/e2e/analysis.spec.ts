@@ -129,7 +129,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await runCommand(page, "Show request paths");
     const paths = paneSection(page, "Request paths");
     await expect(paths.getByRole("heading", { name: "Request paths" })).toBeFocused();
-    await paths.getByRole("table", { name: "Paths" }).getByRole("button").first().click();
+    await paths.getByRole("grid", { name: "Paths" }).getByRole("gridcell").first().click();
     await expect(componentNode(page, "Create API")).toHaveClass(/selected/);
     await expect(componentNode(page, "Redirect API")).not.toHaveClass(/selected/);
     await expect(paths).toBeVisible();
@@ -256,6 +256,6 @@ test("a daily peak above capacity shows its backlog and when it drains", { tag: 
   await dropFile(page, "lunch.plimsoll.json", JSON.stringify(design));
   const section = (await openTab(page, "Performance")).getByRole("region", { name: "Backlog over time" });
   await expect(section).toContainText(/Time above capacity\s*8\sh/u);
-  await section.getByRole("button", { name: /explain time to drain of Kitchen/i }).click();
+  await section.getByRole("button", { name: /explain time to drain/i }).click();
   await expect(page.getByText(/^Capacity exceeds arrivals by/)).toBeVisible();
 });

@@ -59,6 +59,6 @@ test("a default value shows its range and can be set in place", async ({ page })
     await expect(total).toContainText("Within $100,000 budget");
     await prices.getByRole("textbox", { name: /^Managed databases/ }).fill("1000");
     await expect(total).toContainText("Over $100,000 budget");
-    await expect(paneSection(page, "Cost by component").getByRole("listitem").first()).toContainText("Orders");
+    await expect(paneSection(page, "Cost by component").getByRole("gridcell").first()).toContainText("Orders");
   });
 });

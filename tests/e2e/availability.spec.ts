@@ -16,7 +16,7 @@ test("a realistic design has the same availability and downtime in its tile and 
   const risks = await openTab(page, "Risks");
   await expect(risks).toContainText(/99\.88%, down 10\sh a year/);
   await risks.getByText("Downtime by journey and cause").click();
-  await expect(risks).toContainText(/Time with any impact: 24\sh/);
+  await expect(risks).toContainText(/Any impact\/year\s*24\sh/);
 });
 
 test("marking a load balancer's targets as copies lowers downtime, and can be undone", async ({ page }) => {

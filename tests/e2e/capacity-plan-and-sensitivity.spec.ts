@@ -20,13 +20,13 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await load.fill("3");
   await expect(plan.getByRole("status")).toHaveText(/^Adding \d+ instances handles 3× peak load$/, { timeout: 30_000 });
   const redirect = plan.getByRole("listitem").filter({ hasText: /^Redirect API/ });
-  const readCount = async () => Number(/to (\d+) instances/.exec((await redirect.textContent()) ?? "")?.[1]);
+  const readCount = async () => Number(/→ (\d+) instances/.exec((await redirect.textContent()) ?? "")?.[1]);
   const plannedCount = await readCount();
   expect(plannedCount).toBeGreaterThan(4);
   await expect(redirect).toContainText(
     new RegExp(`With only ${plannedCount - 1}, it would run at \\d+% utilization, above the 70% target`, "u"),
   );
-  await expect(plan).toContainText(/Monthly cost \$[\d,]+ to \$/u);
+  await expect(plan.getByRole("row", { name: /^Monthly cost/ })).toContainText(/\$[\d,]+.*\$[\d,]+/u);
 
   await plan.getByRole("textbox", { name: "Headroom" }).fill("50");
   await expect(redirect).toContainText(/above the 50% (utilization )?target/u, { timeout: 30_000 });
@@ -151,7 +151,6 @@ test("latency is traced to the components and settings that cause it", { tag: "@
     await expect(plan).toContainText(/even with no queueing, so more instances can't meet the 25\sms SLO/u, {
       timeout: 30_000,
     });
-    const contributors = plan.getByRole("list", { name: "Latency breakdown" }).getByRole("listitem");
-    await expect(contributors.first()).toContainText("Edge gateway");
+    await expect(plan.getByRole("list", { name: "Remaining problems" })).toContainText(/SLO\. Edge gateway: /);
   });
 });

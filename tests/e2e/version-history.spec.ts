@@ -102,7 +102,7 @@ test("an unreadable version shows an error, and the others still compare with ex
   await expect(pane(page).getByText("Can't load this version")).toBeVisible();
   await version(page, /Oldest/).check();
   await expect(pane(page).getByText("Link cache: cache, 3 × cache.m7g.large, 80% hit rate")).toBeVisible();
-  await expect(pane(page).getByRole("row", { name: /^Max throughput .* worse$/ })).toContainText("% less");
+  await expect(pane(page).getByRole("row", { name: /^Max throughput .*\(worse\)$/ })).toContainText("% less");
   await pane(page)
     .getByRole("button", { name: /explain Max throughput, before/ })
     .click();
@@ -201,7 +201,7 @@ test("a comparison with large differences fits the pane", async ({ page }) => {
     const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
     const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
     const excess = right - clone.getBoundingClientRect().right;
-    const width = clone.querySelector("tbody th")?.clientWidth;
+    const width = clone.querySelector("tbody td")?.clientWidth;
     clone.remove();
     return { overflow: excess, labelWidth: width };
   });

@@ -24,7 +24,7 @@ import type { Result } from "#src/core/util/result.ts";
 import { failsRequests, formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { findingAppendix } from "#src/io/report/sections/findings.ts";
-import { formatKeyRisksTitle, keyRisks } from "#src/io/report/sections/summary-page.ts";
+
 import { templates } from "#src/io/templates/templates.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -73,8 +73,6 @@ function expectAgreement({ design, analysis, report, risks: open }: ReturnType<t
   const printed = formatFindingLines(report.risks, true);
   expect(Number.parseInt(printed[1] ?? "", 10) || 0).toBe(risks.length);
   expect(printed.filter((line) => /^(critical|high|medium|low): /.test(line))).toHaveLength(risks.length);
-  expect(Number(/(\d+) risks?$/.exec(formatKeyRisksTitle({ report }))?.[1] ?? 0)).toBe(risks.length);
-  expect(keyRisks({ report }).map(({ title }) => title)).toEqual(risks.slice(0, 3).map(({ title }) => title));
   expect(JSON.stringify(findingAppendix({ report })).match(/"(Critical|High|Medium|Low): /g) ?? []).toHaveLength(
     risks.length,
   );

@@ -9,7 +9,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { appendTo, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { capitalize, formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { changeDigits, estimateDigits, roundedExcess } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
@@ -205,9 +205,4 @@ export function describeMissingCosts(design: Design, { cost }: AnalysisReport): 
     ...(nodes.length === 0 ? [] : [`Components with no storage or transfer size: ${names(nodes)}.`]),
     ...(unpriced.length === 0 ? [] : [`Components with no price: ${names(unpriced)}.`]),
   ];
-}
-
-/** Turns the source of a price assumption into a sentence. */
-export function formatPriceSource(source: string): string {
-  return capitalize(source.replace(/^default[:,] /, ""));
 }

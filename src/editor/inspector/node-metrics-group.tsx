@@ -10,11 +10,12 @@ import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts"
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { capitalize, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { ShardMetrics } from "#src/editor/shared/metric-cells.tsx";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { shardTable } from "#src/io/report/tables/shard-table.ts";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
 import { NodeMetrics } from "./node-metrics.tsx";
@@ -61,7 +62,9 @@ function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null
   const sharding = useSession((state) =>
     state.report?.data.sharding.find(({ perShard }) => perShard.every((shard) => shard.node === node.id)),
   );
-  return sharding === undefined ? null : <ShardMetrics design={design} sharding={sharding} />;
+  return sharding === undefined ? null : (
+    <BlockView blocks={shardTable(design, sharding).filter(({ type }) => type === "table")} />
+  );
 }
 
 function CacheMetricsSection({ node }: { readonly node: DesignNode }) {

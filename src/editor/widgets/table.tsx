@@ -15,8 +15,6 @@ export interface Column<Row> {
   /** Use "end" for numbers. */
   readonly align?: "start" | "end";
   readonly width?: number | string;
-  /** Hides the column in a narrow table, so that no column is clipped. */
-  readonly hideIfNarrow?: boolean;
 }
 
 interface TableProps<Row> {
@@ -44,11 +42,7 @@ function HeaderCell<Row>({
   return (
     <th
       scope="col"
-      className={classNames(
-        column.align === "end" && styles["end"],
-        column.hideIfNarrow === true && styles["needsRoom"],
-        direction !== undefined && styles["sorted"],
-      )}
+      className={classNames(column.align === "end" && styles["end"], direction !== undefined && styles["sorted"])}
       style={column.width === undefined ? undefined : { width: column.width }}
       aria-sort={direction}
     >
@@ -145,13 +139,7 @@ export function Table<Row>({
             return (
               <tr key={key} {...selectionProps}>
                 {columns.map((column) => (
-                  <td
-                    key={column.id}
-                    className={classNames(
-                      column.align === "end" && styles["end"],
-                      column.hideIfNarrow === true && styles["needsRoom"],
-                    )}
-                  >
+                  <td key={column.id} className={column.align === "end" ? styles["end"] : undefined}>
                     {isolateRtl(column.cell(row))}
                   </td>
                 ))}

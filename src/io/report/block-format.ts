@@ -1,5 +1,4 @@
 import type { Fix } from "#src/core/results/finding.ts";
-import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import type { DiagramPalette } from "../svg/palette.ts";
 import type { Tone } from "./document.ts";
 
@@ -7,28 +6,6 @@ import type { Tone } from "./document.ts";
 export function formatFix(fix: Fix | null): string {
   if (fix === null) return "";
   return fix.mitigation === undefined ? `Fix: ${fix.title}.` : `Mitigation: ${fix.title}. ${fix.mitigation}`;
-}
-
-export interface KeyRisk {
-  readonly severity: Severity;
-  readonly title: string;
-  readonly impact: string;
-  /** The fix or mitigation, with its label. Empty if none is known. */
-  readonly fix: string;
-  /** General advice, shown if no single fix is known. */
-  readonly prevention?: string;
-}
-
-/** Formats the title and fix to show around a risk's impact. */
-export function formatRiskText({ severity, title, fix, prevention = "" }: KeyRisk): {
-  readonly title: string;
-  readonly fix: string;
-} {
-  const fallback = prevention === "" ? "" : `Prevention: ${prevention}`;
-  return {
-    title: `${severityTitles[severity]}: ${title}.`,
-    fix: fix === "" ? fallback : fix,
-  };
 }
 
 export const toneColors = {

@@ -42,8 +42,8 @@ test("a comparison reports only what changed, and detects a regression", () => {
   const [fast, slow] = [withCapacity(110), withCapacity(12)];
   const markdown = markdownOf(buildComparison(fast, slow, "").blocks);
   expect(markdown).toMatch(/46 ms, met.*2\.3 s, MISSED/);
-  expect(markdown).toMatch(/\| New +\|/);
-  expect(markdownOf(buildComparison(slow, fast, "").blocks)).toMatch(/\| Resolved +\|/);
+  expect(markdown).toMatch(/- \*\*New \(critical\):\*\* j misses/);
+  expect(markdownOf(buildComparison(slow, fast, "").blocks)).toMatch(/- \*\*Resolved \(critical\):\*\* j misses/);
   expect(markdownOf(buildComparison(fast, fast, "").blocks)).not.toMatch(/##|\|/);
   expect([isRegression(fast, slow), isRegression(slow, slow), isRegression(slow, fast)]).toEqual([true, false, false]);
 });

@@ -1,13 +1,13 @@
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
-import { diffFindings, type FindingChange, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
+import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
-import { severityTitles } from "#src/core/results/finding.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { type Blocks, heading, lead, list, type ReportDocument, strong, table, text } from "./document.ts";
+import { heading, lead, list, type ReportDocument, strong, table, text, titled } from "./document.ts";
 import type { ReportContext } from "./report-context.ts";
 import { buildReportDiagram } from "./report-diagram.ts";
 import { buildSloRows, type SloRow, verdictOf } from "./sections/verdict.ts";
+import { metricComparisonTable, riskChangeBlocks } from "./tables/comparison-tables.ts";
 
 type Side = Pick<ReportContext, "design" | "catalog" | "report" | "logos">;
 
@@ -28,19 +28,15 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
   const title = `${after.design.name}${scope?.name ? ` (${scope.name})` : ""}: change impact`;
   const { name: subject = "the imported files", notes = [] } = scope ?? {};
   const summary = notes.length > 0 && changes.length === 0 ? `Nothing changed in ${subject}` : headline.summary;
-  const section = (name: string, blocks: Blocks): Blocks => (blocks.length === 0 ? [] : [heading(2, name), ...blocks]);
   const formatStatus = (target: SloRow | undefined) =>
     target === undefined ? "not set" : `${target.result}, ${target.status} (${target.objective})`;
   const targets = pairedTargets(before, after)
     .filter(({ earlier, later }) => earlier?.isMet !== later?.isMet || earlier?.objective !== later?.objective)
     .map(({ name, earlier, later }) => [name, formatStatus(earlier), formatStatus(later)]);
-  const changedMetrics = metrics
-    .filter((metric) => metric.before.text !== metric.after.text || ["better", "worse"].includes(metric.verdict))
-    .map(({ name, note, difference, ...sides }) => [
-      note === null ? name : `${name} (${note})`,
-      ...[sides.before, sides.after].map((side) => side.unavailableReason ?? side.text),
-      difference,
-    ]);
+  const changedMetrics = metrics.filter(
+    (metric) => metric.before.text !== metric.after.text || ["better", "worse"].includes(metric.verdict),
+  );
+  const riskChanges = diffFindings({ ...before, whatIfEffects: [] }, { ...after, whatIfEffects: [] }, after.catalog);
   return {
     title,
     writtenOn,
@@ -53,14 +49,16 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
             [strong("Before:"), ` ${verdictBefore}`],
             [strong("After:"), ` ${verdictAfter}`],
           ])),
-      ...table(["Metric", "Before", "After", "Difference"], changedMetrics),
-      ...section("SLOs", table(["SLO", "Before", "After"], targets)),
-      ...section("Risks", riskChangeBlocks(before, after)),
-      ...section(
+      ...metricComparisonTable(changedMetrics),
+      ...titled(2, "SLOs", table(["SLO", "Before", "After"], targets)),
+      ...titled(2, "Risks", riskChangeBlocks(riskChanges)),
+      ...titled(
+        2,
         "Changes",
         list(changes.map((change) => [strong(`${capitalize(change.changeType)}:`), ` ${change.text}`])),
       ),
-      ...section(
+      ...titled(
+        2,
         "Updated design",
         changes.length === 0 ? [] : [{ type: "pictures", items: [buildReportDiagram(after, "After")] }],
       ),
@@ -87,15 +85,4 @@ function pairedTargets(before: Side, after: Side) {
     earlier: earlier.get(key),
     later: later.get(key),
   }));
-}
-
-/** Lists new and removed risks, each with its cause. */
-function riskChangeBlocks(before: Side, after: Side): Blocks {
-  const riskChanges = diffFindings({ ...before, whatIfEffects: [] }, { ...after, whatIfEffects: [] }, after.catalog);
-  if (riskChanges === null) return [];
-  const rows = (label: string, changes: readonly FindingChange[]) =>
-    changes.map(({ risk, reason }) => [label, severityTitles[risk.severity], risk.title, reason]);
-  const all = [...rows("New", riskChanges.came), ...rows("Resolved", riskChanges.went)];
-  if (all.length + riskChanges.masked.length === 0) return [];
-  return [...text(summarizeFindingDiff(riskChanges)), ...table(["Change", "Severity", "Risk", "Cause"], all)];
 }

@@ -8,9 +8,8 @@ import { assumptionAppendix, componentAppendix, latencyAppendix, methodologyAppe
 import { assumptionSection } from "./sections/assumptions.ts";
 import { availabilitySection } from "./sections/availability.ts";
 import { bottleneckSection } from "./sections/bottlenecks.ts";
-import { costSection, journeyCostSection, priceAppendix } from "./sections/costs.ts";
+import { costSection, journeyCostSection } from "./sections/costs.ts";
 import { apiSection, dataModelSection } from "./sections/data-model-and-api.ts";
-import { dataAppendix, dataSection } from "./sections/data-stores.ts";
 import { decisionSection } from "./sections/decisions.ts";
 import { estimateAppendix } from "./sections/estimates.ts";
 import { failureAppendix } from "./sections/failure-details.ts";
@@ -22,10 +21,18 @@ import { latencyBreakdownSection, type SequenceDetail } from "./sections/latency
 import { loadCurveSection } from "./sections/load-curve.ts";
 import { measurementSection } from "./sections/measurements.ts";
 import { questionSection } from "./sections/open-questions.ts";
-import { outageAppendix } from "./sections/outages.ts";
 import { contextSection, scopeSection } from "./sections/requirements-and-goals.ts";
 import { type QuestionDetail, savedQuestionSection } from "./sections/saved-questions.ts";
 import { scalingSection } from "./sections/scaling.ts";
+import { componentCostTable, priceSourceTable } from "./tables/cost-tables.ts";
+import {
+  distributionTables,
+  durabilityTables,
+  flowTables,
+  resourceLimitTable,
+  storageGrowthTable,
+} from "./tables/data-tables.ts";
+import { downtimeTables } from "./tables/downtime-tables.ts";
 
 export interface ReportOptions {
   /** Adds the detailed sections and the appendices. */
@@ -127,11 +134,11 @@ function detailedSections(context: ReportContext): Blocks {
     Estimates: estimateAppendix(context),
     "Journeys and SLOs": journeyAppendix(context),
     "Latency by component": latencyAppendix(context),
-    Prices: priceAppendix(context),
+    Prices: [...componentCostTable(context), ...priceSourceTable(context)],
     "Risk details": findingAppendix(context),
     "Failure details": failureAppendix(context),
-    "Downtime by cause": outageAppendix(context),
-    "Data details": dataAppendix(context),
+    "Downtime by cause": downtimeTables(context),
+    "Data details": [...distributionTables(context), ...flowTables(context)],
     Methodology: methodologyAppendix(context),
   };
   return [
@@ -142,6 +149,14 @@ function detailedSections(context: ReportContext): Blocks {
       .filter(([, blocks]) => blocks.length > 0)
       .map(toAppendixBlock),
   ];
+}
+
+function dataSection(context: ReportContext): Blocks {
+  const { design, report } = context;
+  const { growth } = report.data;
+  const tables = durabilityTables(context);
+  if (tables.length === 0) return [];
+  return [heading(2, "Data"), ...tables, ...storageGrowthTable(design, growth), ...resourceLimitTable(design, growth)];
 }
 
 function stressSection(context: ReportContext): Blocks {

@@ -1,5 +1,7 @@
+import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import { metricTitle } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
 import type { DiagramPalette } from "../svg/palette.ts";
 import type { Orientation } from "./page-layout.ts";
@@ -71,12 +73,24 @@ export interface RichCell {
   readonly inlineNote?: string;
   /** Draws a bar beside the text, filled to this fraction. */
   readonly meter?: number;
+  /** What `tone` means, for screen readers. */
+  readonly toneLabel?: string | undefined;
+  /** The number to sort by. A column that has one is aligned as numbers. */
+  readonly value?: number | null;
+  /** In the editor, the cell opens this metric's explanation. */
+  readonly metric?: MetricReference | undefined;
+  readonly metricTitle?: string;
+  /** In the editor, a row selects the components and connections of its first cell. */
+  readonly nodes?: readonly string[];
+  readonly edges?: readonly string[];
 }
 
 export type Cell = string | RichCell;
 
 export interface TableBlock {
   readonly type: "table";
+  /** The name for screen readers. */
+  readonly label?: string;
   readonly columns: readonly Column[];
   readonly rows: readonly (readonly Cell[])[];
   /** Each column's fraction of the page width. By default, widths follow the content. */
@@ -88,7 +102,7 @@ export interface TableBlock {
 export type Block =
   | { readonly type: "heading"; readonly level: 1 | 2 | 3; readonly id: string; readonly text: string }
   | { readonly type: "text"; readonly runs: readonly Run[]; readonly as?: "subtitle" | "verdict" }
-  | { readonly type: "list"; readonly items: readonly (readonly Run[])[] }
+  | { readonly type: "list"; readonly items: readonly (readonly Run[])[]; readonly label?: string }
   /** A banner. `label` is one or two words, such as "Pass". */
   | {
       readonly type: "verdict";
@@ -130,10 +144,40 @@ export function text(...contents: readonly (string | Run)[]): Blocks {
   return runs.length === 0 ? [] : [{ type: "text", runs }];
 }
 
+/** Creates a paragraph for each text that isn't empty. */
+export const paragraphs = (...texts: readonly string[]): Blocks => texts.flatMap((content) => text(content));
+
+export const plainText = (runs: readonly Run[]): string => runs.map((run) => run.text).join("");
+
+type ListItems = readonly (string | readonly (string | Run)[])[];
+
 /** Creates a list, or no block if there are no items. */
-export function list(items: readonly (string | readonly (string | Run)[])[]): Blocks {
+export function list(items: ListItems): Blocks {
   if (items.length === 0) return [];
   return [{ type: "list", items: items.map((item) => (typeof item === "string" ? [item] : item).map(runOf)) }];
+}
+
+/** Puts a heading above the blocks, unless there are none. */
+export function titled(level: 2 | 3, title: string, blocks: Blocks): Blocks {
+  return blocks.length === 0 ? [] : [heading(level, title), ...blocks];
+}
+
+export function titledList(title: string, items: ListItems): Blocks {
+  return titled(
+    3,
+    title,
+    list(items).map((block) => ({ ...block, label: title })),
+  );
+}
+
+/** Lists lines of text by label, and omits the null ones. If a label has several lines, they go below it. */
+export function factList(facts: Readonly<Record<string, readonly (string | null)[]>>): Blocks {
+  return list(
+    Object.entries(facts).flatMap(([label, all]) => {
+      const lines = unique(all).filter((line) => line !== null);
+      return lines.length === 0 ? [] : [[strong(`${label}:`), `${lines.length > 1 ? "\n" : " "}${lines.join("\n")}`]];
+    }),
+  );
 }
 
 export const richCell = (cell: Cell = ""): RichCell => (typeof cell === "string" ? { text: cell } : cell);
@@ -142,7 +186,9 @@ export const richCell = (cell: Cell = ""): RichCell => (typeof cell === "string"
  * Creates a table, or no block if there are no rows. Drops empty columns and detects numeric columns from their cells.
  */
 export function table(head: readonly string[], rows: readonly (readonly Cell[])[]): readonly TableBlock[] {
-  const isNumeric = (index: number) => rows.every((row) => isAmount(richCell(row[index]).text));
+  const isNumeric = (index: number) =>
+    rows.some((row) => richCell(row[index]).value !== undefined) ||
+    rows.every((row) => isAmount(richCell(row[index]).text));
   return sizedTable(
     head.map((title, index) => [title, 1, isNumeric(index) ? "number" : "text"]),
     rows,

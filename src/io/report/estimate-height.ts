@@ -1,6 +1,6 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { sum } from "#src/core/util/collections.ts";
-import { type Block, type Blocks, type Cell, richCell, type TableBlock } from "./document.ts";
+import { type Block, type Blocks, type Cell, plainText, richCell, type TableBlock } from "./document.ts";
 import { fontSizes, lineHeight, maxImageHeight, textArea, warningWidth } from "./page-layout.ts";
 
 /**
@@ -43,11 +43,9 @@ function heightOf(block: Block): number {
     case "heading":
       return block.level === 1 ? textHeight(block.text, title, width, 600) : 10 + heading * lineHeight;
     case "text":
-      return 6 + textHeight(block.runs.map(({ text }) => text).join(""), block.as === "subtitle" ? note : body);
+      return 6 + textHeight(plainText(block.runs), block.as === "subtitle" ? note : body);
     case "list":
-      return (
-        6 + sum(block.items.map((runs) => 3 + textHeight(runs.map(({ text }) => text).join(""), body, width - 14)))
-      );
+      return 6 + sum(block.items.map((runs) => 3 + textHeight(plainText(runs), body, width - 14)));
     case "verdict": {
       const bannerHeight = ({ text = "", detail = "" }, detailSize: number, textWidth: number) =>
         24 + textHeight(text, verdict, textWidth, 600) + textHeight(detail, detailSize, textWidth);
@@ -93,9 +91,9 @@ function heightOf(block: Block): number {
 
 function rowHeight(row: readonly Cell[], { widths }: TableBlock): number {
   const heights = row.map((cell, index) => {
-    const { text, note = "", isStrong, tone } = richCell(cell);
+    const { text, note = "", isStrong, tone = "info" } = richCell(cell);
     const width = textArea.width * (widths?.[index] ?? 1 / row.length) - 8;
-    const weight = isStrong === true || tone !== undefined ? 600 : 400;
+    const weight = isStrong === true || tone !== "info" ? 600 : 400;
     return textHeight(text, fontSizes.table, width, weight) + textHeight(note, fontSizes.note, width);
   });
   return 6.5 + Math.max(...heights);

@@ -176,11 +176,11 @@ function tableElement({ columns, rows, widths, anchors = [] }: TableBlock): Html
 }
 
 function cellContent(cell: Cell): readonly HtmlNode[] {
-  const { text, note = "", isStrong = false, tone, meter } = richCell(cell);
+  const { text, note = "", isStrong = false, tone = "info", meter } = richCell(cell);
   const bar = meter === undefined ? [] : [element("i", [], {}, { width: toPercentLength(meter) })];
   return [
-    ...(isStrong || tone !== undefined ? [element(`strong.${tone ?? ""}`, inline(text))] : inline(text)),
-    ...bar.map((fill) => element(`span.meter ${tone ?? ""}`, [fill])),
+    ...(isStrong || tone !== "info" ? [element(`strong.${tone === "info" ? "" : tone}`, inline(text))] : inline(text)),
+    ...bar.map((fill) => element(`span.meter ${tone}`, [fill])),
     ...(note === "" ? [] : [" ", element("small", inline(note))]),
   ];
 }

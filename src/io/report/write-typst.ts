@@ -127,8 +127,8 @@ function renderDiagram(diagram: ReportDiagram, hasAlternatives: boolean, draw: D
 
 function renderCell(cell: Cell): string {
   if (typeof cell === "string") return toStringLiteral(cell);
-  const { text, note = "", isStrong = false, tone, meter } = cell;
-  const color = tone === undefined ? "none" : `palette.${toneColors[tone]}`;
+  const { text, note = "", isStrong = false, tone = "info", meter } = cell;
+  const color = tone === "info" ? "none" : `palette.${toneColors[tone]}`;
   return `cell(${toStringLiterals([text, note])} ${isStrong}, ${color}, ${meter === undefined ? "none" : toPercentLength(meter)})`;
 }
 

@@ -9,7 +9,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
-import { keyRisks } from "#src/io/report/sections/summary-page.ts";
+
 import { findingsByTier } from "#tests/support/findings-by-tier.ts";
 
 /**
@@ -152,15 +152,12 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
     expect(first).toEqual(expect.arrayContaining([...reported]));
   });
 
-  it("lists the same top three risks in the CLI and on the report's first page", () => {
+  it("lists the top three risks in the CLI", () => {
     const report = reportOf(name);
     const first = listedRisks(report.risks)
       .slice(0, 3)
       .map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`);
     expect(formatFindingLines(report.risks, false)).toEqual(expect.arrayContaining(first));
-    expect(keyRisks({ report }).map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`)).toEqual(
-      first,
-    );
   });
 });
 

@@ -2,8 +2,6 @@ import { directCalls, type JourneySequence, type SequenceItem } from "#src/core/
 
 export interface Placement {
   readonly startMs: number;
-  /** The number of calls between the source and the component. */
-  readonly depth: number;
   /** If requests call this component instead of another one, the ID of the first of the alternatives. */
   readonly alternativeTo: string | null;
 }
@@ -34,7 +32,7 @@ export function placeComponents(
   function placeItem(item: SequenceItem, at: Placement): number {
     if (item.type === "call") {
       if (item.mode === "async" || item.mode === "replication") return at.startMs;
-      return placeAll(item.items, { startMs: addBar(item.target, at), depth: at.depth + 1, alternativeTo: null });
+      return placeAll(item.items, { startMs: addBar(item.target, at), alternativeTo: null });
     }
     const isParallel = item.type === "parallel";
     const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
@@ -44,9 +42,9 @@ export function placeComponents(
     }, at.startMs);
   }
 
-  const top = { depth: 0, alternativeTo: null };
+  const top = { alternativeTo: null };
   const startMs = addBar(sequence.source, { ...top, startMs: 0 });
-  let endMs = placeAll(sequence.items, { ...top, startMs, depth: placements.size });
+  let endMs = placeAll(sequence.items, { ...top, startMs });
   // A very long sequence omits some components.
   for (const id of times.keys()) endMs = addBar(id, { ...top, startMs: endMs });
   return placements;

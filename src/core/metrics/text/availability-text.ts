@@ -6,12 +6,6 @@ import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/re
 import { descending, minBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";
 
-export const availabilitySourceLabels = {
-  "service-level": "from SLA",
-  "failures-and-repairs": "from MTBF and MTTR",
-  definition: "never fails",
-} as const satisfies Readonly<Record<NodeReport["availabilityFrom"], string>>;
-
 /** The caveat that accompanies a design's overall availability. */
 export const availabilityCaveat =
   "Excludes bad deployments, misconfiguration, and expired certificates, beyond the replicas' common-cause failure rate.";
@@ -74,41 +68,17 @@ function describeCommonCause(design: Design, ids: readonly string[]): string {
   return `${formatNameList(nodeNames(design, ids))} (common cause)`;
 }
 
-export type NodeCriticality = Pick<NodeReport, "id" | "availabilityFrom"> & NonNullable<NodeReport["importance"]>;
-
-/** Returns the components that account for at least `minFraction` of the downtime, most critical first. */
-export function rankByCriticality(
-  nodes: readonly NodeReport[],
-  minFraction = Number.MIN_VALUE,
-): readonly NodeCriticality[] {
-  return nodes
-    .flatMap(({ id, availabilityFrom, importance }) =>
-      importance === null || importance.criticality < minFraction ? [] : [{ id, availabilityFrom, ...importance }],
-    )
-    .sort((first, second) => second.criticality - first.criticality);
-}
-
 /** Returns text such as "3 instances" or "1 standby". */
 export const formatImprovementUnits = ({ count, setting }: ImprovementReport): string =>
   `${count} ${count === 1 ? setting.slice(0, -1) : setting}`;
 
-/** Improvements that save less than one second per year aren't shown. */
-const minGainMinutes = 1 / 60;
-
-/** Returns the components for which one more unit noticeably reduces downtime, largest gain first. */
-export function worthwhileImprovements({ outages }: AnalysisReport): readonly ImprovementReport[] {
-  return outages.improvements.filter(
-    ({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minGainMinutes,
-  );
-}
-
 /** Sorts improvements by downtime saved per dollar. Free ones are first, and unpriced ones are last. */
 export function sortByCostEffectiveness(improvements: readonly ImprovementReport[]): readonly ImprovementReport[] {
-  return [...improvements].sort(descending(savedPerDollar));
-}
-
-function savedPerDollar({ downtimeSavedMinutesPerYear, monthlyCost }: ImprovementReport): number {
-  return monthlyCost === null ? -1 : downtimeSavedMinutesPerYear / monthlyCost;
+  return improvements.toSorted(
+    descending(({ downtimeSavedMinutesPerYear: saved, monthlyCost }) =>
+      monthlyCost === null ? -1 : saved / monthlyCost,
+    ),
+  );
 }
 
 /** Formats a journey's yearly downtime, in every view: "2 h", or "at most 2 h" if only a bound is known. */

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { recoveryStrategies } from "#src/core/engine/sizing/recovery-strategies.ts";
-import type { Consistency, ReadReport } from "#src/core/results/data-report.ts";
+import type { ReadReport } from "#src/core/results/data-report.ts";
 import type {
   GrowthLimitReport,
   RecoveryReport,
@@ -11,12 +11,6 @@ import type {
   StoreReport,
 } from "#src/core/results/data-store-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-
-export const consistencyTitles: Readonly<Record<Consistency, string>> = {
-  strong: "strong",
-  "read-your-writes": "read-your-writes",
-  eventual: "eventual",
-};
 
 export const recoveryStrategyTitles: Readonly<Record<RecoveryStrategy, string>> = {
   none: "No recovery",

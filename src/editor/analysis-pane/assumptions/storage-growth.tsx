@@ -2,21 +2,21 @@ import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { type StorageGrowth as GrowthModel, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
-import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
-import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
-import { growthLimitTitles, missingSettingTitles } from "#src/core/metrics/text/data-text.ts";
-import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
+import { missingSettingTitles } from "#src/core/metrics/text/data-text.ts";
+import type { GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";
 import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
-import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import { resourceLimitTable } from "#src/io/report/tables/data-tables.ts";
 import { PaneNote } from "../pane-text.tsx";
 import styles from "./capacity-estimate.module.css";
 
@@ -35,7 +35,7 @@ export function StorageGrowth({ design, growth }: GrowthProps) {
     <>
       <HorizonPicker growth={growth} />
       <DataSizeChart design={design} growth={growth} />
-      {growth.limits.length > 0 ? <LimitsTable design={design} growth={growth} /> : null}
+      <BlockView blocks={resourceLimitTable(design, growth)} />
       <MissingForecastInputs design={design} growth={growth} />
     </>
   );
@@ -86,10 +86,10 @@ function DataSizeChart({ design, growth }: GrowthProps) {
   if (shown === undefined || storageGrowth === null || growth.horizonDays === 0) return null;
   const { row } = shown;
   const name = nodeName(design, row.node);
-  const { cell } = createMetricCells(
-    growthMetrics,
-    ({ node }: StoreGrowthReport, metric) => ({ of: "growth", id: node, figure: metric }),
-    () => name,
+  const link = (figure: "bytesPerDay" | "bytesAtHorizon") => (
+    <MetricLink metric={{ of: "growth", id: row.node, figure }} label={`${growthMetrics[figure].title} of ${name}`}>
+      {formatBytes(row[figure])}
+    </MetricLink>
   );
   const days = Array.from({ length: chartSteps + 1 }, (_, index) => (growth.horizonDays * index) / chartSteps);
   // Use months for horizons of up to two years, so that axis ticks are round numbers.
@@ -130,7 +130,7 @@ function DataSizeChart({ design, growth }: GrowthProps) {
         )}
       />
       <PaneNote>
-        {name} ingests {cell(row, "bytesPerDay")} per day and stores {cell(row, "bytesAtHorizon")} after{" "}
+        {name} ingests {link("bytesPerDay")} per day and stores {link("bytesAtHorizon")} after{" "}
         {formatYears(growth.horizonDays)},{" "}
         {row.retentionDays === null
           ? "with no retention limit"
@@ -138,53 +138,6 @@ function DataSizeChart({ design, growth }: GrowthProps) {
         .
       </PaneNote>
     </>
-  );
-}
-
-function LimitsTable({ design, growth }: GrowthProps) {
-  const session = useSessionCommands();
-  const { cell, column } = createMetricCells(
-    growthLimitMetrics,
-    ({ node, resource }: GrowthLimitReport, metric) => ({ of: "limit", id: node, resource, figure: metric }),
-    ({ node }) => nodeName(design, node),
-  );
-  const rows = groupSimilarRows(growth.limits, ["node"]).map(({ row, all }) => ({ ...row, all }));
-  const columns: readonly Column<(typeof rows)[number]>[] = [
-    {
-      id: "name",
-      header: "Resource",
-      cell: ({ resource, all }) => (
-        <button
-          type="button"
-          className={styles["names"]}
-          onClick={() =>
-            session.select(
-              all.map(({ node }) => node),
-              [],
-            )
-          }
-        >
-          {summarizeNames(all.map(({ node }) => nodeName(design, node)))} <small>{growthLimitTitles[resource]}</small>
-        </button>
-      ),
-    },
-    column("used"),
-    column("warnAfterDays"),
-    column("fullAfterDays", {
-      cell: (row) => {
-        const isSoon = row.fullAfterDays !== null && row.fullAfterDays <= growth.horizonDays;
-        const text = formatMetricCompact(growthLimitMetrics.fullAfterDays, row);
-        return cell(row, "fullAfterDays", isSoon ? <span className={styles["soon"]}>{text}</span> : text);
-      },
-    }),
-  ];
-  return (
-    <Table
-      caption="Resource limits, earliest first"
-      columns={columns}
-      rows={rows}
-      rowKey={({ node, resource }) => `${node} ${resource}`}
-    />
   );
 }
 

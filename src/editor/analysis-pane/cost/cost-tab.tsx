@@ -1,23 +1,30 @@
 import type { Design } from "#src/core/design/document.ts";
-import { formatCostExclusions, formatPriceLists, overBudget } from "#src/core/metrics/cost-text.ts";
+import {
+  describeMissingCosts,
+  formatCostExclusions,
+  formatPriceLists,
+  overBudget,
+} from "#src/core/metrics/cost-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
 import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { list } from "#src/io/report/document.ts";
+import { componentCostTable, journeyCostTable, resourceCostTable } from "#src/io/report/tables/cost-tables.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { InlineField } from "../inline-field.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
-import { PaneNote } from "../pane-text.tsx";
+import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import { Tile, TileGrid } from "../tile.tsx";
 import styles from "./cost.module.css";
-import { ComponentCosts, JourneyCosts, ResourceCosts } from "./cost-breakdowns.tsx";
 import { PriceForm } from "./price-form.tsx";
 
 /** Breaks down the monthly cost at the current load by component, journey, and resource. */
@@ -31,19 +38,26 @@ export function CostTab() {
       </EmptyState>
     );
   }
+  const missing = describeMissingCosts(design, report);
   return (
     <TabBody>
+      {" "}
       <Total design={design} report={report} />
       <PaneSection id="component-cost" aside={`Per month, at ${formatMultiple(report.load)} peak load`}>
-        <ComponentCosts design={design} report={report} />
+        <BlockView blocks={componentCostTable({ design, report })} maxRows={8} />
+        {missing.length === 0 ? null : (
+          <PaneDetails summary="Excluded from the total">
+            <BlockView blocks={list(missing)} />
+          </PaneDetails>
+        )}
       </PaneSection>
       {report.journeys.length === 0 ? null : (
         <PaneSection id="journey-cost" aside="Per month and per 1M requests" isCollapsible>
-          <JourneyCosts design={design} report={report} />
+          <BlockView blocks={journeyCostTable({ design, report })} />
         </PaneSection>
       )}
       <PaneSection id="resource-cost" aside="Quantity × price" isCollapsible>
-        <ResourceCosts design={design} report={report} />
+        <BlockView blocks={resourceCostTable({ design, report })} />
       </PaneSection>
       <PaneSection id="prices" aside={formatPriceLists(report.cost)} isCollapsible>
         <PriceForm design={design} report={report} />

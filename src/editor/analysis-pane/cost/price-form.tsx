@@ -5,16 +5,17 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { setPrices } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxDiscount, type PricedResource, priceListNames } from "#src/core/design/prices.ts";
-import { describeCostBasis, formatPriceSource, vendorPricesTitle } from "#src/core/metrics/cost-text.ts";
-import { priceAssumptions } from "#src/core/metrics/definitions/cost-metrics.ts";
+import { describeCostBasis, vendorPricesTitle } from "#src/core/metrics/cost-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { priceSourceTable } from "#src/io/report/tables/cost-tables.ts";
 import { InlineField } from "../inline-field.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import styles from "./cost.module.css";
@@ -92,14 +93,7 @@ export function PriceForm({ design, report }: { readonly design: Design; readonl
       </ul>
       <PaneNote>{describeCostBasis(report)}</PaneNote>
       <PaneDetails summary="Sources">
-        {priceAssumptions(design, lines).map(({ setting, value, source }) => (
-          <PaneNote key={`${setting} ${value}`}>
-            <b>
-              {setting}: {value}.
-            </b>{" "}
-            {formatPriceSource(source)}
-          </PaneNote>
-        ))}
+        <BlockView blocks={priceSourceTable({ design, report })} />
       </PaneDetails>
     </>
   );

@@ -8,6 +8,7 @@ import {
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
+import { useHighlight } from "#src/editor/shared/use-highlight.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -16,7 +17,6 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { ComponentLabel } from "../component-label.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { useHighlight } from "../use-highlight.ts";
 import styles from "./bottlenecks.module.css";
 
 const maxRows = 3;

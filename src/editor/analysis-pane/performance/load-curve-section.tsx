@@ -10,15 +10,15 @@ import {
 import { formatLikelyRange } from "#src/core/metrics/text/likely-text.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
-import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
-import { Fact, FactList } from "../fact-list.tsx";
+import type { JourneyViewProps } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import type { JourneyViewProps } from "./journey-view.ts";
 import { type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
 
@@ -50,22 +50,20 @@ export function LoadCurveSection(props: JourneyViewProps) {
           <Chart {...props} view={view} curve={curve} thresholds={thresholds} />
         )}
       </div>
-      <FactList>
-        {thresholds.map(({ label, detail, load, metric }) => {
-          const rate = formatThroughput(report, load * peakRate);
-          return (
-            <Fact key={label} label={label} detail={detail}>
-              {metric === undefined ? (
-                rate
-              ) : (
-                <MetricLink metric={metric} label={label.toLowerCase()}>
-                  {rate}
-                </MetricLink>
-              )}
-            </Fact>
-          );
-        })}
-      </FactList>
+      <BlockView
+        blocks={dataTable(
+          "Load thresholds",
+          thresholds.map(({ label, detail, load, metric }) => ({
+            Metric: { text: label, note: detail },
+            "Total traffic": {
+              text: formatThroughput(report, load * peakRate),
+              value: load,
+              metric,
+              metricTitle: label.toLowerCase(),
+            },
+          })),
+        )}
+      />
       {report.maxLoad === null ? <PaneNote>No component saturates at any load.</PaneNote> : null}
       {isRaisedByScaling(report) ? (
         <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>

@@ -1,18 +1,15 @@
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatMetric, metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { Fact, FactList } from "../fact-list.tsx";
+import { factTable } from "#src/io/report/tables/data-table.ts";
+import { peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
 import { PaneSection } from "../pane-section.tsx";
 import styles from "./performance.module.css";
-
-const metricNames = ["overloadMs", "maxBacklog", "maxDelayMs", "drainMs", "cycleMs"] as const;
 
 /** Charts how a daily peak or a burst builds a backlog, starting with the component that has the longest delay. */
 export function PeakBacklogSection({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
@@ -54,21 +51,7 @@ export function PeakBacklogSection({ design, report }: { readonly design: Design
           yAxis={{ label: `Backlog of ${name}`, format: (count) => formatCount(Math.round(count)), min: 0 }}
         />
       </div>
-      <FactList>
-        {metricNames.map((metricName) => {
-          const metric = peakBacklogMetrics[metricName];
-          return (
-            <Fact key={metricName} label={metricHeading(metric)}>
-              <MetricLink
-                metric={{ of: "peak-backlog", id: row.id, figure: metricName }}
-                label={`${metric.title} of ${name}`}
-              >
-                {formatMetric(metric, row)}
-              </MetricLink>
-            </Fact>
-          );
-        })}
-      </FactList>
+      <BlockView blocks={factTable(`Backlog of ${name}`, peakBacklogColumns(row))} />
     </PaneSection>
   );
 }

@@ -3,21 +3,18 @@ import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
-import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { showCapacityPlan } from "#src/editor/ui-store/open-question.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import type { JourneyViewProps } from "./journey-view.ts";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
 import { LoadCurveSection } from "./load-curve-section.tsx";
 import { PeakBacklogSection } from "./peak-backlog-section.tsx";
-import styles from "./performance.module.css";
 import { RequestPaths } from "./request-paths.tsx";
 import { UtilizationSection } from "./utilization-section.tsx";
 
@@ -52,7 +49,7 @@ export function PerformanceTab() {
       : `p50 ${formatLatency(p50, journey.targets)}, p99 ${formatLatency(p99, journey.targets)}${method}`;
   return (
     <TabBody>
-      {report.journeys.length > 1 ? <JourneySelect {...view} /> : null}
+      <JourneyChoice {...view} />
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />
       <UtilizationSection
@@ -70,21 +67,5 @@ export function PerformanceTab() {
         {traces}
       </PaneSection>
     </TabBody>
-  );
-}
-
-function JourneySelect({ design, report, journey }: JourneyViewProps) {
-  const session = useSessionCommands();
-  return (
-    <div className={styles["journey"]}>
-      <span aria-hidden="true">Journey</span>
-      <SelectField
-        label="Journey"
-        hideLabel
-        value={journey.id}
-        options={report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) }))}
-        onChange={(id) => selectJourney(session, id)}
-      />
-    </div>
   );
 }

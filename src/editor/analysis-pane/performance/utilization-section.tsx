@@ -9,22 +9,20 @@ import { nodeName } from "#src/core/design/names.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { required } from "#src/core/util/required.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
-import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import { ComponentLabel } from "../component-label.tsx";
+import { dataTable, loadTones, metricCells, nodeCell, type TableRow } from "#src/io/report/tables/data-table.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { useHighlight } from "../use-highlight.ts";
 import styles from "./performance.module.css";
 
 const initialRows = 5;
-const rowsPerPage = 50;
 
 const columnSets = [
   { value: "capacity", label: "Capacity" },
@@ -41,11 +39,10 @@ interface UtilizationSectionProps {
 
 /** Lists each component's utilization with its capacity or its queueing delay, busiest first. */
 export function UtilizationSection({ design, report, aside }: UtilizationSectionProps) {
-  const highlight = useHighlight();
-  const selectedId = useSession(({ selectedNodes }) => (selectedNodes.size === 1 ? [...selectedNodes][0] : null));
-  const [maxRows, setMaxRows] = useState(initialRows);
   const [columnSet, setColumnSet] = useState<ColumnSet>("capacity");
-  const rows = report.nodes.filter((node) => node.capacityPerSecond !== null);
+  const rows = report.nodes
+    .filter((node) => node.capacityPerSecond !== null)
+    .sort(descending((node) => node.demandUtilization));
   if (rows.length === 0) {
     return (
       <PaneSection id="utilization">
@@ -53,87 +50,39 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
       </PaneSection>
     );
   }
-  const hiddenCount = rows.length - maxRows;
+  const table = dataTable(
+    "Utilization by component",
+    rows.map((row) => utilizationRow(design, row, columnSet)),
+  );
   return (
     <PaneSection id="utilization" aside={aside}>
-      <div className={styles["utilization"]}>
-        <Table
-          caption="Utilization by component"
-          columns={columnsFor(design, columnSet)}
-          rows={rows}
-          maxRows={maxRows}
-          rowKey={(row) => row.id}
-          initialSort={{ columnId: "utilization", direction: "descending" }}
-          selectedKey={selectedId ?? null}
-          onSelect={(id) => highlight([id])}
-        />
-      </div>
+      <BlockView
+        blocks={table}
+        maxRows={initialRows}
+        isSortable
+        noteOf={(index) => <InstanceCount design={design} row={required(rows[index], "component")} />}
+      />
       <div className={styles["footer"]}>
-        {rows.length > initialRows ? (
-          <PaneLink onClick={() => setMaxRows(hiddenCount > 0 ? maxRows + rowsPerPage : initialRows)}>
-            {hiddenCount > 0 ? `Show ${Math.min(hiddenCount, rowsPerPage)} more` : "Show fewer"}
-          </PaneLink>
-        ) : null}
         <SegmentedControl label="Columns" value={columnSet} options={columnSets} onChange={setColumnSet} />
       </div>
     </PaneSection>
   );
 }
 
-function columnsFor(design: Design, columnSet: ColumnSet): readonly Column<NodeReport>[] {
-  const { cell, column } = createMetricCells(
-    nodeMetrics,
-    ({ id }: NodeReport, figure) => ({ of: "node", id, figure }),
-    ({ id }) => nodeName(design, id),
-  );
-  const delayColumn = (id: "waitMs.mean" | "waitMs.p99", header: string): Column<NodeReport> =>
-    column(id, {
-      header,
-      sortValue: (row) => nodeMetrics[id].read(row) ?? Number.POSITIVE_INFINITY,
-      cell: (row) => cell(row, id, row.saturated && row.waitMs.mean === null ? "Unbounded" : undefined),
-    });
-  const details =
-    columnSet === "capacity"
-      ? [
-          column("demandPerSecond", { sortValue: (row) => row.demandPerSecond }),
-          column("capacityPerSecond", { sortValue: (row) => row.capacityPerSecond }),
-          column("headroom", { hideIfNarrow: true, sortValue: (row) => row.headroom }),
-        ]
-      : [
-          delayColumn("waitMs.mean", "Mean"),
-          delayColumn("waitMs.p99", "p99"),
-          column("queueLength", { hideIfNarrow: true, sortValue: (row) => row.queueLength }),
-        ];
-  return [
-    {
-      id: "name",
-      header: "Component",
-      sortValue: (row) => nodeName(design, row.id),
-      cell: (row) => (
-        <ComponentLabel
-          id={row.id}
-          name={nodeName(design, row.id)}
-          caption={
-            row.blockedBy === undefined ? (
-              <InstanceCount design={design} row={row} />
-            ) : (
-              formatNodeUtilization(design, row)
-            )
-          }
-        />
-      ),
-    },
-    column("utilization", {
-      sortValue: (row) => row.demandUtilization,
-      cell: (row) => (
-        <span className={styles["gauge"]} data-state={loadStateOf(row)}>
-          <Gauge utilization={row.demandUtilization} state={loadStateOf(row)} />
-          {cell(row, "utilization", undefined, true)}
-        </span>
-      ),
+function utilizationRow(design: Design, node: NodeReport, columnSet: ColumnSet): TableRow {
+  const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
+  const unbounded = node.saturated && node.waitMs.mean === null ? { text: "Unbounded", value: Number.MAX_VALUE } : {};
+  return {
+    Component: nodeCell(design, [node.id]),
+    Utilization: cell("utilization", {
+      meter: node.demandUtilization,
+      tone: loadTones[loadStateOf(node)],
+      isStrong: true,
     }),
-    ...details,
-  ];
+    ...(columnSet === "capacity"
+      ? columns("demandPerSecond", "capacityPerSecond", "headroom")
+      : { Mean: cell("waitMs.mean", unbounded), p99: cell("waitMs.p99", unbounded), ...columns("queueLength") }),
+  };
 }
 
 const formatInstances = (count: number): string => formatCountOf(count, "instance");
@@ -142,6 +91,7 @@ const formatInstances = (count: number): string => formatCountOf(count, "instanc
 function InstanceCount({ design, row }: { readonly design: Design; readonly row: NodeReport }) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
+  if (row.blockedBy !== undefined) return formatNodeUtilization(design, row);
   const node = design.nodes.get(row.id);
   const kind = catalog.get(node?.kind ?? "");
   const serving = kind?.serving(node?.settings ?? {});

@@ -1,22 +1,26 @@
+import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { failsWithoutOutage, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";
+import { formatAvailability } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import type { Blocks } from "#src/io/report/document.ts";
+import { dataTable } from "#src/io/report/tables/data-table.ts";
+import { downtimeTables } from "#src/io/report/tables/downtime-tables.ts";
+import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { AvailabilityDetails } from "./availability-details.tsx";
-import styles from "./risks-tab.module.css";
-
-const formatMinutes = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
 
 /** Shows the availability tile's value, and its journey's downtime by cause. */
 export function AvailabilitySection() {
@@ -41,7 +45,7 @@ export function AvailabilitySection() {
           Outages only: {formatAvailability(journey.availability)}, {downtime}.
         </PaneNote>
       ) : null}
-      <DowntimeBar outages={journey} />
+      <BlockView blocks={downtimeTable(design, journey)} />
       <RiskDisclosure title="Downtime by journey and cause">
         <AvailabilityDetails journey={journey} />
       </RiskDisclosure>
@@ -49,33 +53,29 @@ export function AvailabilitySection() {
   );
 }
 
-function DowntimeBar({ outages }: { readonly outages: OutageReport }) {
-  const nodes = useSession(({ design }) => design.nodes);
-  const causes = downtimeCauses(outages).map(({ nodeIds, minutesPerYear }, index) => ({
-    name: nodeIds.length === 0 ? "Others" : joinWithAnd(nodeNames({ nodes }, nodeIds)),
-    rank: nodeIds.length === 0 ? "others" : String(index + 1),
-    minutesPerYear,
-  }));
-  if (causes.every(({ rank }) => rank === "others")) return null;
+function AvailabilityDetails({ journey }: { readonly journey: JourneyReport }) {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  if (report === null) return null;
   return (
-    <div className={styles["downtime"]}>
-      <div aria-hidden="true">
-        {causes.map(({ rank, minutesPerYear }) => (
-          <i
-            key={rank}
-            data-rank={rank}
-            style={{ flexGrow: (100 * minutesPerYear) / outages.downtimeMinutesPerYear }}
-          />
-        ))}
-      </div>
-      <ul aria-label="Yearly downtime by cause">
-        {causes.map(({ name, rank, minutesPerYear }) => (
-          <li key={rank} className={styles["cause"]}>
-            <i data-rank={rank} />
-            <span title={name}>{isolateRtl(name)}</span> <b>{formatMinutes(minutesPerYear)}</b>
-          </li>
-        ))}
-      </ul>
-    </div>
+    <>
+      <JourneyChoice design={design} report={report} journey={journey} />
+      <BlockView blocks={downtimeTables({ design, report }, journey)} />
+    </>
+  );
+}
+
+function downtimeTable(design: Design, outages: OutageReport): Blocks {
+  const causes = downtimeCauses(outages);
+  if (causes.every(({ nodeIds }) => nodeIds.length === 0)) return [];
+  return dataTable(
+    "Yearly downtime by cause",
+    causes.map(({ nodeIds, minutesPerYear }) => ({
+      Cause: { text: joinWithAnd(nodeNames(design, nodeIds)) || "Others", nodes: nodeIds },
+      Downtime: {
+        text: formatAmount("minutes", minutesPerYear, 2),
+        meter: minutesPerYear / outages.downtimeMinutesPerYear,
+      },
+    })),
   );
 }

@@ -4,8 +4,9 @@ import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
 import { removeDecisions } from "#src/core/design/commands/decision-commands.ts";
 import { openHints } from "#src/core/risks/open-risks.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
-import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/risks/finding-diff-list.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { RiskMissingSettings } from "#src/editor/shared/risks/risk-missing-settings.tsx";
 import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
@@ -15,10 +16,12 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { caption } from "#src/io/report/document.ts";
+import { riskChangeBlocks } from "#src/io/report/tables/comparison-tables.ts";
+import { distributionTables, durabilityTables, flowTables } from "#src/io/report/tables/data-tables.ts";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { AvailabilitySection } from "./availability-section.tsx";
-import { Durability } from "./durability.tsx";
 import { OpenRisks } from "./open-risks.tsx";
 import styles from "./risks-tab.module.css";
 
@@ -42,6 +45,16 @@ export function RisksTab() {
       <RiskNotes />
     </TabBody>
   );
+}
+
+function Durability() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  if (report === null) return null;
+  const blocks = [durabilityTables, distributionTables, flowTables].flatMap((tables) => tables({ design, report }));
+  if (blocks.length === 0)
+    return <PaneNote>The design has no database, queue consumer, or autoscaled service.</PaneNote>;
+  return <BlockView blocks={[...blocks, ...caption(`Metrics are at ${formatMultiple(report.load)} peak load.`)]} />;
 }
 
 /** Lists accepted risks with their reasons, and counts those that no longer occur. */
@@ -121,8 +134,8 @@ function RiskNotes() {
 function LastChange() {
   const change = useSession((state) => state.lastChange);
   const diff = useMemo(() => change && diffFindings(change.before, change.after, catalog), [change]);
-  if (diff === null || !hasFindingChanges(diff)) return <PaneNote>No significant risk was added or resolved.</PaneNote>;
-  return <FindingDiffList diff={diff} maxPerGroup={maxChangesPerGroup} />;
+  const blocks = riskChangeBlocks(diff, maxChangesPerGroup);
+  return <BlockView blocks={blocks.length > 0 ? blocks : caption("No significant risk was added or resolved.")} />;
 }
 
 function Hints() {

@@ -5,6 +5,7 @@ import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
 import { changesToApply } from "#src/core/planning/instances/instance-plan.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";
 import { changePlanSettings, planSettingsSlice, scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
@@ -14,8 +15,8 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
+import { capacityBlocks } from "#src/io/report/tables/capacity-tables.ts";
 import { PaneNote } from "../pane-text.tsx";
-import { CapacityResult } from "./capacity-result.tsx";
 import { PlanStatus } from "./plan-status.tsx";
 import styles from "./scaling.module.css";
 
@@ -85,7 +86,7 @@ function CapacityPlan() {
         onCancel={() => setCanceledSettings(settings)}
         onRestart={() => changePlanSettings(session, {})}
       />
-      {plan === null ? null : <CapacityResult plan={plan} />}
+      {plan === null ? null : <BlockView blocks={capacityBlocks(session.store.getState().design, plan)} />}
       {changes.length === 0 || isReadOnly ? null : (
         <p>
           <Button variant="primary" onClick={apply}>

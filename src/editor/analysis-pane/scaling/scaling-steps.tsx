@@ -1,11 +1,11 @@
-import { CircleAlert } from "lucide-react";
 import type { ReactNode } from "react";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
-import { describeStop, type StopText } from "#src/core/planning/scaling/describe-step.ts";
+import { describeStop } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import {
   changePlanSettings,
   previewLoad,
@@ -18,6 +18,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { logTicks, roundToTwoDigits } from "#src/editor/widgets/fields/slider-scale.ts";
+import { paragraphs, titled } from "#src/io/report/document.ts";
 import { PlanStatus } from "./plan-status.tsx";
 import styles from "./scaling.module.css";
 import { StepItem } from "./step-item.tsx";
@@ -72,27 +73,14 @@ export function ScalingSteps({
               <StepItem key={index} step={step} index={index} isCurrent={index === currentIndex} />
             ))}
           </ol>
-          {stop === null ? null : <StopNote {...stop} />}
+          {stop === null ? null : (
+            <BlockView
+              blocks={titled(3, stop.title, paragraphs(`${stop.bottleneck} ${stop.reason}`, ...stop.ruledOut))}
+            />
+          )}
         </div>
       )}
     </>
-  );
-}
-
-function StopNote({ title, bottleneck, reason, ruledOut }: StopText) {
-  return (
-    <div className={styles["problem"]}>
-      <CircleAlert size={15} />
-      <div>
-        <h4>{title}</h4>
-        <p>
-          {bottleneck} {reason}
-        </p>
-        {ruledOut.map((text) => (
-          <p key={text}>{text}</p>
-        ))}
-      </div>
-    </div>
   );
 }
 

@@ -1,9 +1,9 @@
 import { ChevronDown } from "lucide-react";
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
-import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";
 import {
   planSettingsSlice,
@@ -14,7 +14,7 @@ import {
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { PaneLink } from "../pane-text.tsx";
+import { factList } from "#src/io/report/document.ts";
 import { applyPreview } from "./apply-preview.ts";
 import styles from "./scaling.module.css";
 
@@ -62,49 +62,22 @@ export function StepItem({ step, index, isCurrent }: StepItemProps) {
       </div>
       {isCurrent ? (
         <div className={styles["details"]}>
-          <dl>
-            <Detail term="Changes" lines={text.changes} />
-            <Detail term="Sizes" lines={text.sizes} maxLines={3} />
-            <Detail term="p99 latency" lines={[text.p99 && `${text.p99} at ${formatMultiple(step.toLoad)}`]} />
-            <Detail term="Budget" lines={[text.overBudget]} />
-            <Detail term="Trade-off" lines={text.tradeOffs} />
-            <Detail term="Assumes" lines={text.assumptions} />
-            <Detail term="Runner-up" lines={[text.runnerUp]} />
-            <Detail term="Ruled out" lines={text.ruledOut} />
-          </dl>
+          <BlockView
+            blocks={factList({
+              Changes: text.changes,
+              Sizes: [text.sizes.join("; ") || null],
+              "p99 latency": [text.p99 && `${text.p99} at ${formatMultiple(step.toLoad)}`],
+              Budget: [text.overBudget],
+              "Trade-off": text.tradeOffs,
+              Assumes: text.assumptions,
+              "Runner-up": [text.runnerUp],
+              "Ruled out": text.ruledOut,
+            })}
+          />
           <ApplyButton index={index} />
         </div>
       ) : null}
     </li>
-  );
-}
-
-interface DetailProps {
-  readonly term: string;
-  readonly lines: readonly (string | null)[];
-  /** A longer list starts folded. */
-  readonly maxLines?: number;
-}
-
-function Detail({ term, lines, maxLines = Number.POSITIVE_INFINITY }: DetailProps) {
-  const [isUnfolded, setUnfolded] = useState(false);
-  const all = unique(lines).filter((line) => line !== null);
-  const canFold = all.length > maxLines;
-  if (all.length === 0) return null;
-  return (
-    <div>
-      <dt>{term}</dt>
-      {(canFold && !isUnfolded ? all.slice(0, maxLines - 1) : all).map((line) => (
-        <dd key={line}>{line}</dd>
-      ))}
-      {canFold ? (
-        <dd>
-          <PaneLink onClick={() => setUnfolded(!isUnfolded)}>
-            {isUnfolded ? "Show fewer" : `Show all ${all.length}`}
-          </PaneLink>
-        </dd>
-      ) : null}
-    </div>
   );
 }
 

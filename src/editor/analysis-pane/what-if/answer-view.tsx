@@ -4,12 +4,11 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
-import type { AnswerCell, AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { whatIfHeading } from "#src/core/results/what-if-answer.ts";
+import type { AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
-import { NO_VALUE, UNIT_SPACE } from "#src/core/util/format.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { questionTitle } from "#src/core/what-if/saved-questions.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { focusQuestion, showQuestion } from "#src/editor/ui-store/open-question.ts";
@@ -18,7 +17,8 @@ import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { caption } from "#src/io/report/document.ts";
+import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { PlanStatus } from "../scaling/plan-status.tsx";
 import { ImpactChart } from "./impact-chart.tsx";
@@ -45,7 +45,7 @@ export function AnswerView({ question }: { readonly question: WhatIfQuestion }):
       {answer === null || status === "failed" ? null : (
         <div className={styles["answer"]} inert={current === null}>
           <FixedPair before={beforeFix} after={answer} />
-          <AnswerTable {...answer} />
+          <BlockView blocks={answerTable(answer)} />
           <ImpactChart answer={answer} />
           {answer.impact === undefined ? null : <Fixes answer={answer} onApply={setBeforeFix} />}
           {answer.lists.map(({ title, items }) => (
@@ -68,7 +68,7 @@ export function AnswerView({ question }: { readonly question: WhatIfQuestion }):
             </div>
           ))}
           {answer.impact === undefined ? <Fixes answer={answer} onApply={setBeforeFix} /> : null}
-          <AnswerNotes notes={answer.notes} />
+          <BlockView blocks={answer.notes.flatMap((note) => caption(note))} />
         </div>
       )}
     </>
@@ -108,55 +108,6 @@ export function useMarks(answer: WhatIfAnswer | null): void {
       cutEdges: new Set(effects.flatMap(({ type, target = "" }) => (type === "partition" ? target : []))),
     });
   }, [session, answer, isSimulating]);
-}
-
-export function AnswerTable({ rows, question }: Pick<WhatIfAnswer, "rows" | "question">): ReactNode {
-  if (rows.length === 0) return null;
-  const hasFixes = rows.some(({ withFixes }) => withFixes !== undefined);
-  return (
-    <table className={styles["table"]} aria-label="Before and after">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">Now</th>
-          <th scope="col">{whatIfHeading(question)}</th>
-          {hasFixes ? <th scope="col">With fixes</th> : null}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ label, subject = "", now, whatIf, withFixes = { text: NO_VALUE } }) => (
-          <tr key={`${label} ${subject}`}>
-            <th scope="row">
-              {label} <bdi>{subject}</bdi>
-            </th>
-            <Cell {...now} />
-            <Cell {...whatIf} />
-            {hasFixes ? <Cell {...withFixes} /> : null}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
-function Cell({ text, change }: AnswerCell): ReactNode {
-  return (
-    <td data-change={change}>
-      {/* Three long rates fit only if their units can wrap. */}
-      {text.length > 9 ? text.replaceAll(UNIT_SPACE, " ") : text}
-      {change === undefined ? null : <VisuallyHidden> ({change})</VisuallyHidden>}
-    </td>
-  );
-}
-
-export function AnswerNotes({ notes }: Pick<WhatIfAnswer, "notes">): ReactNode {
-  return (
-    <div className={styles["notes"]}>
-      {notes.map((note) => (
-        <p key={note}>{isolateRtl(note)}</p>
-      ))}
-    </div>
-  );
 }
 
 /** A swap's fixes edit the swapped design, so each includes the swap. */

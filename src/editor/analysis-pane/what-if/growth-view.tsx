@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useMemo } from "react";
 import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import {
   changePlanSettings,
   planSettingsSlice,
@@ -8,10 +9,12 @@ import {
 } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { caption } from "#src/io/report/document.ts";
+import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { UtilizationSection } from "../performance/utilization-section.tsx";
 import { ScalingPanel } from "../scaling/scaling-panel.tsx";
 import { ScalingSteps } from "../scaling/scaling-steps.tsx";
-import { AnswerNotes, AnswerTable, useMarks } from "./answer-view.tsx";
+import { useMarks } from "./answer-view.tsx";
 
 /** Answers "Traffic grows" from the scaling plan, whose steps appear as the search finds them. */
 export function GrowthView({ multiple }: { readonly multiple: number }): ReactNode {
@@ -26,8 +29,8 @@ export function GrowthView({ multiple }: { readonly multiple: number }): ReactNo
   useMarks(answer);
   return (
     <ScalingPanel>
-      <ScalingSteps answer={answer}>{answer ? <AnswerTable {...answer} /> : null}</ScalingSteps>
-      <AnswerNotes notes={answer?.notes ?? []} />
+      <ScalingSteps answer={answer}>{answer ? <BlockView blocks={answerTable(answer)} /> : null}</ScalingSteps>
+      <BlockView blocks={answer?.notes.flatMap((note) => caption(note)) ?? []} />
       {previewEditor === undefined ? null : (
         <EditorContext value={previewEditor}>
           <PreviewUtilization />

@@ -7,6 +7,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatOutageName, hasZones } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { outageOf } from "#src/editor/shared/question-actions.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
@@ -16,11 +17,10 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
-import { Table } from "#src/editor/widgets/table.tsx";
+import { outageTable, sortByImpact } from "#src/io/report/tables/outage-table.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { DesignZones } from "../risks/design-zones.tsx";
-import tables from "../risks/risk-tables.module.css";
-import { outageKey, whatIfColumns } from "./outage-columns.tsx";
+import styles from "./outage-picker.module.css";
 
 const scopes = [
   { value: "least", label: "Single failures" },
@@ -44,7 +44,7 @@ export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
   const { whatIf, isCurrent, isComplete } = useWhatIf();
   if (!hasJourneys) return <PaneNote>Outages are analyzed once the design has traffic.</PaneNote>;
   return (
-    <div className={tables["stack"]}>
+    <div className={styles["stack"]}>
       <SearchField
         label="Search outages"
         placeholder="Search by name"
@@ -57,11 +57,11 @@ export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
         <PaneNote>Zone outages aren't modeled. Choose a zone count to spread every component evenly.</PaneNote>
       )}
       <AnalysisProgress />
-      {failure === null ? null : <p className={tables["warning"]}>{failure}</p>}
+      {failure === null ? null : <p className={styles["warning"]}>{failure}</p>}
       {whatIf === null ? (
         <PaneNote>Analyzing one outage at a time.</PaneNote>
       ) : (
-        <div className={classNames(tables["group"], !isCurrent && tables["stale"])}>
+        <div className={classNames(styles["group"], !isCurrent && styles["stale"])}>
           <OutageResults {...{ design, whatIf, search, onPick, isComplete }} />
         </div>
       )}
@@ -75,7 +75,7 @@ function AnalysisProgress() {
   if (progress === null) {
     if (result === null || result.isComplete) return null;
     return (
-      <div className={tables["progress"]}>
+      <div className={styles["progress"]}>
         <span>
           Analysis stopped early
           <Button size="small" onClick={() => session.startBackgroundAnalysis(result.question)}>
@@ -87,7 +87,7 @@ function AnalysisProgress() {
   }
   const { done, total } = progress;
   return (
-    <div className={tables["progress"]}>
+    <div className={styles["progress"]}>
       <ProgressBar label="Analyzing outages" value={total === null ? null : done / total} />
       <span>
         {total === null ? "Starting" : `${formatCount(done)} of ${formatCount(total)} outages`}
@@ -110,15 +110,15 @@ function OutageResults({ design, whatIf, search, onPick, isComplete }: OutageRes
   const [scope, setScope] = useState<Scope>("least");
   const [isExpanded, setExpanded] = useState(false);
   const session = useSessionCommands();
-  const shown = whatIf.consequences.filter(({ loss: outage }) =>
+  const shown = sortByImpact(whatIf.consequences).filter(({ loss: outage }) =>
     scope === "least" ? outage.isLeast : outage.scope === scope,
   );
   const query = search.trim().toLowerCase();
   const matches = shown.filter(({ loss: outage }) => formatOutageName(design, outage).toLowerCase().includes(query));
   const harmlessCount = query === "" ? matches.filter(isFolded).length : 0;
   const rows = isExpanded || harmlessCount === 0 ? matches : matches.filter((row) => !isFolded(row));
-  function pick(key: string): void {
-    const outage = rows.find((row) => outageKey(row) === key)?.loss;
+  function pick(index: number): void {
+    const outage = rows[index]?.loss;
     const isSingle = outage?.scope === "part" && outage.isLeast;
     const effect = isSingle ? outageOf(session.store.getState(), outage.target) : outage?.effects[0];
     if (effect !== undefined) onPick(effect);
@@ -128,7 +128,7 @@ function OutageResults({ design, whatIf, search, onPick, isComplete }: OutageRes
       <PaneNote>
         {isComplete ? summarizeOutages(design, whatIf) : "The table lists the outages analyzed so far."}
       </PaneNote>
-      <section className={tables["group"]} aria-label="Outages">
+      <section className={styles["group"]} aria-label="Outages">
         <SegmentedControl
           label="Outage scope"
           value={scope}
@@ -137,14 +137,7 @@ function OutageResults({ design, whatIf, search, onPick, isComplete }: OutageRes
           )}
           onChange={setScope}
         />
-        <Table
-          caption="Impact of each outage"
-          columns={whatIfColumns(design, whatIf)}
-          rows={rows}
-          rowKey={outageKey}
-          initialSort={{ columnId: "loss", direction: "descending" }}
-          onSelect={pick}
-        />
+        <BlockView blocks={outageTable(design, whatIf, rows)} maxRows={100} isSortable onSelect={pick} />
         {harmlessCount === 0 ? null : (
           <div>
             <PaneLink aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>

@@ -1,8 +1,10 @@
 import { useEffect, useState } from "react";
 import type { DesignComparison } from "#src/core/comparison/compare-designs.ts";
 import type { ChangeLine } from "#src/core/comparison/design-change.ts";
+import type { MetricComparison } from "#src/core/comparison/metric-comparison.ts";
 import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
-import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/risks/finding-diff-list.tsx";
+import { ascending } from "#src/core/util/collections.ts";
+import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { comparisonFocusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -10,8 +12,9 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { formatTimestamp } from "#src/features/versions/state/format-timestamp.ts";
+import { titled } from "#src/io/report/document.ts";
+import { metricComparisonTable, riskChangeBlocks } from "#src/io/report/tables/comparison-tables.ts";
 import { ChangeIcon } from "./change-icon.tsx";
-import { MetricsTable } from "./metrics-table.tsx";
 import styles from "./versions.module.css";
 import { useSelectedVersion, useVersions, useVersionsContext } from "./versions-context.ts";
 
@@ -67,12 +70,7 @@ function ComparisonDetails({
         </p>
       </header>
       <MetricsTable metrics={metrics} />
-      {riskChanges === null || !hasFindingChanges(riskChanges) ? null : (
-        <section className={styles["found"]}>
-          <h4>Risks</h4>
-          <FindingDiffList diff={riskChanges} maxPerGroup={maxListedFindings} />
-        </section>
-      )}
+      <BlockView blocks={titled(3, "Risks", riskChangeBlocks(riskChanges, maxListedFindings))} />
       {changes.length === 0 ? null : <ChangeList key={baselineLabel} changes={changes} />}
     </div>
   );
@@ -126,5 +124,25 @@ function ChangeList({ changes }: { readonly changes: readonly ChangeLine[] }) {
         </Button>
       )}
     </section>
+  );
+}
+
+/** Journeys come last, and those with changed metrics first among them. */
+const rank = ({ metric, verdict }: MetricComparison): number =>
+  metric.of !== "journey" ? 0 : verdict === "same" ? 2 : 1;
+
+/** Clicking a value shows its version on the canvas and opens its explanation. */
+function MetricsTable({ metrics }: { readonly metrics: readonly MetricComparison[] }) {
+  const { versions } = useVersionsContext();
+  function showSide(column: string): void {
+    if (column === "Before") versions.show("before");
+    else if (versions.store.getState().side === "before") versions.show("now");
+  }
+  return (
+    <BlockView
+      blocks={metricComparisonTable(metrics.toSorted(ascending(rank)), "Current")}
+      maxRows={9}
+      onExplain={showSide}
+    />
   );
 }

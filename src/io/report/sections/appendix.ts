@@ -2,17 +2,16 @@ import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { setInDesign, settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
-import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import { hopMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
+import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
-import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { appendTo, descending } from "#src/core/util/collections.ts";
-import { formatBytes, formatDurationMs, formatNumber, formatQueueDelay, formatRate } from "#src/core/util/format.ts";
-import { type Blocks, heading, list, strong, table, text } from "../document.ts";
+import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { appendTo } from "#src/core/util/collections.ts";
+import { formatBytes, formatDurationMs, formatRate } from "#src/core/util/format.ts";
+import { type Blocks, heading, list, strong, table, text, titledList } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
-import { keyMetrics } from "./summary-page.ts";
+import { latencyTable } from "../tables/latency-tables.ts";
 
 /** Shows durations below 10 µs as 0, because no model is that precise. */
 const formatTime = (ms: number | null): string => formatDurationMs(ms !== null && ms < 0.01 ? 0 : ms);
@@ -98,31 +97,14 @@ export function componentAppendix({ design, report }: ReportContext): Blocks {
           .map((edge) => [...ends(edge), "display only", edge.name ?? "–", "–", "–", "–"]),
       ],
     ),
-    ...(notes.length === 0 ? [] : [heading(3, "Diagram notes"), ...list(notes)]),
+    ...titledList("Diagram notes", notes),
   ];
 }
 
-/** Breaks down each journey's latency by component, slowest first. Times are per request, summed over all calls. */
 export function latencyAppendix({ design, report }: ReportContext): Blocks {
-  const { visits, serviceMs, waitMs, networkMs } = hopMetrics;
-  const total = (hop: Omit<JourneyReport["breakdown"][number], "node">) =>
-    hop.serviceMs + (hop.waitMs ?? 0) + hop.networkMs;
   return report.journeys.flatMap((journey) => [
     heading(3, journeyName(design, journey.id), `time-of-${journey.id}`),
-    ...table(
-      ["Component", ...[visits, serviceMs, waitMs, networkMs].map(metricHeading), "Total"],
-      groupIdenticalNodes(journey.breakdown.map(({ node: id, ...hop }) => ({ ...hop, id, name: nodeName(design, id) })))
-        .filter(({ row }) => row.waitMs === null || total(row) > 0)
-        .toSorted(descending((item) => item.count * total(item.row)))
-        .map(({ name, count, row }) => [
-          name,
-          formatNumber(count * row.visits),
-          formatTime(count * row.serviceMs),
-          formatQueueDelay(row.waitMs === null ? null : count * row.waitMs),
-          formatTime(count * row.networkMs),
-          formatTime(row.waitMs === null ? null : count * total(row)),
-        ]),
-    ),
+    ...latencyTable(design, journey),
   ]);
 }
 
@@ -132,6 +114,12 @@ export const solutionLabels = { exact: "closed form", approximation: "approximat
 /** Lists the formulas of the three headline metrics and the queueing model of each component. */
 export function methodologyAppendix(context: ReportContext): Blocks {
   const { design, report } = context;
+  const worst = selectedOrWorstJourney(report, null, "availability");
+  const keyMetrics: readonly MetricReference[] = [
+    { of: "design", figure: "maxThroughput" },
+    { of: "outages", id: worst?.id ?? null, figure: "downtimeMinutesPerYear" },
+    { of: "cost", figure: "monthlyTotal" },
+  ];
   const models = new Map<string, string[]>();
   for (const { id, capacityPerSecond, exactness } of report.nodes) {
     if (capacityPerSecond === null) continue;
@@ -143,7 +131,14 @@ export function methodologyAppendix(context: ReportContext): Blocks {
       "Results are steady-state values from an analytic model at a single load. They're only as accurate as their inputs.",
     ),
     ...list(describeRefinement(design, report)),
-    ...list(keyMetrics(context).map(({ value, label, formula = "" }) => [strong(`${value} ${label}:`), ` ${formula}`])),
+    ...list(
+      keyMetrics.flatMap((metric) => {
+        const explanation = explainMetric(context, metric);
+        if (explanation === null) return [];
+        const { title, formula, substituted = "" } = explanation;
+        return [[strong(`${title}:`), ` ${formula}. ${substituted}`.trimEnd()]];
+      }),
+    ),
     ...table(
       ["Model", "Solution", "Components"],
       [...models].map(([key, names]) => [...(JSON.parse(key) as string[]), formatNameList(names, 20)]),

@@ -11,6 +11,7 @@ import { type Blocks, type Cell, caption, heading, sizedTable } from "../documen
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 import { nodeAnchors } from "../report-diagram.ts";
+import { loadTones } from "../tables/data-table.ts";
 
 /** Enough components to fill the table after identical ones are merged. */
 const maxCandidates = 200;
@@ -74,6 +75,9 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
 }
 
 function utilizationCell({ utilization, state, blockedBy }: BottleneckRow): Cell {
-  const cell = { text: blockedBy === undefined ? formatUtilization(utilization) : "Blocked", meter: utilization };
-  return state === "ok" ? cell : { ...cell, tone: state === "over" ? "missed" : "near" };
+  return {
+    text: blockedBy === undefined ? formatUtilization(utilization) : "Blocked",
+    meter: utilization,
+    tone: loadTones[state],
+  };
 }

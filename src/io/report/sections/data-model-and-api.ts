@@ -1,6 +1,6 @@
 import { toEndpointRow, toEntityRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { endpointName } from "#src/core/design/names.ts";
-import { type Blocks, heading, table } from "../document.ts";
+import { type Blocks, table, titled } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 export function dataModelSection({ design }: Pick<ReportContext, "design">): Blocks {
@@ -8,7 +8,7 @@ export function dataModelSection({ design }: Pick<ReportContext, "design">): Blo
     const { name, key, fields, store } = toEntityRow(design, entity);
     return [name, key, fields.join(", "), store || "Unassigned"];
   });
-  return rows.length === 0 ? [] : [heading(2, "Data model"), ...table(["Entity", "Key", "Fields", "Store"], rows)];
+  return titled(2, "Data model", table(["Entity", "Key", "Fields", "Store"], rows));
 }
 
 export function apiSection({ design }: Pick<ReportContext, "design">): Blocks {
@@ -16,6 +16,5 @@ export function apiSection({ design }: Pick<ReportContext, "design">): Blocks {
     const { journey, entity, servedBy, summary } = toEndpointRow(design, endpoint);
     return [endpointName(endpoint), journey, entity, servedBy || "Unassigned", summary];
   });
-  if (rows.length === 0) return [];
-  return [heading(2, "API"), ...table(["Endpoint", "Journey", "Entity", "Served by", "Notes"], rows)];
+  return titled(2, "API", table(["Endpoint", "Journey", "Entity", "Served by", "Notes"], rows));
 }

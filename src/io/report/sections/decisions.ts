@@ -1,6 +1,6 @@
 import type { Decision } from "#src/core/design/document.ts";
-import type { Severity } from "#src/core/results/finding.ts";
-import { type Blocks, heading, list, strong, text } from "../document.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
+import { type Blocks, heading, list, strong, text, titledList } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /** Lists the design decisions and accepted risks. */
@@ -8,14 +8,12 @@ export function decisionSection({ design, report }: ReportContext): Blocks {
   // Decisions that accept a risk are listed with that risk instead.
   const decided = [...design.decisions.values()].filter(({ accepts }) => accepts === undefined);
   const accepted = report.risks.flatMap(({ severity, title, acknowledged }) =>
-    acknowledged === undefined ? [] : [[strong(`${title}.`), ` ${acceptedLabels[severity]} ${acknowledged}`]],
+    acknowledged === undefined
+      ? []
+      : [[strong(`${title}.`), ` ${severityTitles[severity]} risk, accepted: ${acknowledged}`]],
   );
   if (decided.length + accepted.length === 0) return [];
-  return [
-    heading(2, "Decisions"),
-    ...decided.flatMap(decisionBlocks),
-    ...(accepted.length === 0 ? [] : [heading(3, "Accepted risks"), ...list(accepted)]),
-  ];
+  return [heading(2, "Decisions"), ...decided.flatMap(decisionBlocks), ...titledList("Accepted risks", accepted)];
 }
 
 function decisionBlocks({
@@ -38,10 +36,3 @@ function decisionBlocks({
     ]),
   ];
 }
-
-const acceptedLabels: Readonly<Record<Severity, string>> = {
-  critical: "Critical risk, accepted:",
-  high: "High risk, accepted:",
-  medium: "Medium risk, accepted:",
-  low: "Low risk, accepted:",
-};

@@ -45,7 +45,7 @@ export function sizingRows(context: ReportContext): readonly (readonly string[])
       title,
       text,
       source === byDefinition ? "derived" : source,
-      drawn === null ? "" : formatActualValue(drawn),
+      formatActualValue(drawn),
     ]);
 }
 
@@ -71,7 +71,6 @@ export function estimateAppendix(context: ReportContext): Blocks {
     ]);
 }
 
-function formatActualValue(drawn: DesignComparison | null): string {
-  if (drawn === null) return "–";
-  return drawn.state === "short" ? `${drawn.text} (insufficient)` : drawn.text;
+export function formatActualValue(drawn: DesignComparison | null): string {
+  return drawn === null ? "" : `${drawn.text}${drawn.state === "short" ? " (insufficient)" : ""}`;
 }

@@ -1,20 +1,18 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatRate } from "#src/core/util/format.ts";
 import { type Blocks, table, text } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
+import { dataTable } from "../tables/data-table.ts";
+import { journeyColumns } from "../tables/latency-tables.ts";
 import { buildSloRows } from "./verdict.ts";
 
 /** Lists every SLO with its error budget, and every journey with its bottleneck. */
 export function journeyAppendix(context: ReportContext): Blocks {
   const { design, report } = context;
   const targets = buildSloRows(context);
-  const { p50, p99 } = journeyMetrics;
+
   return [
     ...(targets.length === 0
       ? text("The design has no SLOs. Set a latency SLO to check whether a journey is fast enough.")
@@ -30,19 +28,12 @@ export function journeyAppendix(context: ReportContext): Blocks {
             budget,
           ]),
         )),
-    ...table(
-      ...buildMetricTable<JourneyReport>(
-        report.journeys,
-        [
-          ["Journey", ({ id }) => journeyName(design, id)],
-          ["Request rate", ({ offeredPerSecond }) => formatRate(offeredPerSecond)],
-        ],
-        [p50, p99],
-        [
-          ["Availability", (journey) => formatJourneyAvailability(report.verdict, journey)],
-          ["Bottleneck", (journey) => formatBottleneck(context, journey)],
-        ],
-      ),
+    ...dataTable(
+      "Journeys",
+      report.journeys.map((journey) => ({
+        ...journeyColumns(design, report, journey, "offeredPerSecond", "p50", "p99"),
+        Bottleneck: formatBottleneck(context, journey),
+      })),
     ),
   ];
 }

@@ -1,7 +1,7 @@
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { type Blocks, heading, list, strong, table, text } from "../document.ts";
+import { type Blocks, heading, list, strong, table, text, titledList } from "../document.ts";
 import { fontSizes, textArea } from "../page-layout.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 import { sizingRows } from "./estimates.ts";
@@ -10,8 +10,6 @@ import { sizingRows } from "./estimates.ts";
 export function contextSection(context: ReportContext): Blocks {
   const { requirements, about = {} } = context.design;
   const { summary = "", reviewers = [], goals = [], nonGoals = [] } = about;
-  const titledList = (title: string, items: readonly string[]) =>
-    items.length === 0 ? [] : [heading(3, title), ...list(items)];
   const rows = requirementFields.flatMap(({ name, title, unit }) =>
     requirements[name] === undefined ? [] : [[title, formatSetting(requirements[name], unit), "set in this design"]],
   );

@@ -29,7 +29,7 @@ function withQuestions(count: number): ReportContext {
 
 test("shows a saved question's sentence, table, and fixes", () => {
   expect(reportMarkdown(withQuestions(1))).toMatch(
-    /### q0\W+Traffic spikes 8×\W+\*\*Half of the requests fail\*\* because.*\| With fixes \| 1% \|\s+\*\*Fixes:\*\* Scale API\./s,
+    /### q0\W+Traffic spikes 8×\W+\*\*Half of the requests fail\*\* because.*\| With fixes \|.*\| 1% \|\s+\*\*Fixes:\*\* Scale API\./s,
   );
 });
 

@@ -1,8 +1,8 @@
-import type { AnswerCell, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import { whatIfHeading } from "#src/core/results/what-if-answer.ts";
+import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { questionOf, questionTitle, reportedQuestions, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
-import { type Blocks, type Cell, caption, firstItems, heading, list, sizedTable, strong, text } from "../document.ts";
+import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
+import { answerBlocks, answerTable } from "../tables/answer-tables.ts";
 
 /** The number of questions that get a table instead of one row. "full" adds every detail, and "few" omits rows. */
 export type QuestionDetail = number | "full" | "few" | "none";
@@ -47,10 +47,7 @@ export function savedQuestionSection(context: ReportContext, limit: RowLimit, ta
     ...detailed.flatMap(({ id, name, note, answer }) => [
       heading(3, name, `question-${id}`),
       ...caption(note),
-      ...text(strong(answer.result), answer.reason === "" ? "" : ` ${answer.reason}`),
-      ...answerTable(answer),
-      ...(isFull ? fullDetails(answer) : briefDetails(answer, limit)),
-      ...caption(...answer.notes),
+      ...(isFull ? answerBlocks(answer) : briefAnswer(answer, limit)),
     ]),
     ...sizedTable(
       [
@@ -64,41 +61,13 @@ export function savedQuestionSection(context: ReportContext, limit: RowLimit, ta
   ];
 }
 
-/** Has a column for each metric, which takes less of the page than a row. */
-function answerTable({ rows, question }: WhatIfAnswer): Blocks {
-  const cases = [
-    ["Now", "now"],
-    [whatIfHeading(question), "whatIf"],
-    ["With fixes", "withFixes"],
-  ] as const;
-  const titles = rows.map(({ label, subject }) => (subject === undefined ? label : `${label} (${subject})`));
-  return sizedTable(
-    [["Case", 2], ...titles.map((title) => [title, 3, "number"] as const)],
-    cases
-      .filter(([, key]) => rows.some((row) => row[key] !== undefined))
-      .map(([label, key]) => [label, ...rows.map((row) => toCell(row[key]))]),
-  );
-}
-
-function fullDetails({ fixes, lists }: WhatIfAnswer): Blocks {
-  return [
-    ...titledList(
-      "Fixes",
-      fixes.map(({ title, detail }) => `${title}. ${detail}`),
-    ),
-    ...lists.flatMap(({ title, items }) =>
-      titledList(
-        title,
-        items.map((item) => item.text),
-      ),
-    ),
-  ];
-}
-
-function briefDetails({ question, fixes, lists }: WhatIfAnswer, limit: RowLimit): Blocks {
+function briefAnswer(answer: WhatIfAnswer, limit: RowLimit): Blocks {
+  const { question, result, reason, fixes, lists, notes } = answer;
   // The lists of a spike or a failure only break down its table.
   const shown = "effects" in question ? [] : lists;
   return [
+    ...text(strong(result), reason && ` ${reason}`),
+    ...answerTable(answer),
     ...(fixes.length === 0 ? [] : text(strong("Fixes:"), ...fixes.map(({ title }) => ` ${title}.`))),
     ...shown.flatMap(({ title, items }) =>
       text(
@@ -109,14 +78,6 @@ function briefDetails({ question, fixes, lists }: WhatIfAnswer, limit: RowLimit)
         ).join(" ")}`,
       ),
     ),
+    ...caption(...notes),
   ];
-}
-
-function titledList(title: string, items: readonly string[]): Blocks {
-  return items.length === 0 ? [] : [...text(strong(title)), ...list(items)];
-}
-
-function toCell(cell: AnswerCell | undefined): Cell {
-  if (cell?.change === undefined) return cell?.text ?? "";
-  return { text: cell.text, tone: cell.change === "better" ? "met" : "missed" };
 }

@@ -3,19 +3,19 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { contextOf, markdownOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { dataAppendix, dataSection } from "./data-stores.ts";
+import { distributionTables, durabilityTables } from "./data-tables.ts";
 
 function textOf(design: Design): string {
   const context = contextOf(design);
-  return markdownOf([...dataSection(context), ...dataAppendix(context)]);
+  return markdownOf([...durabilityTables(context), ...distributionTables(context)]);
 }
 
 test("the data section shows the impact of a region outage, and which reads can be stale", async () => {
   const design = await templateDesign("disaster-recovery");
   const text = textOf(design);
-  expect(text).toContain("| Region A | Warm standby | 1 min to 10 min (meets objective) |");
+  expect(text).toContain("| Region A. Warm standby (inferred) | 1 min to 10 min (meets the RTO) |");
   expect(text).toMatch(
-    /\| Read a record \| eventual \| eventual \| can read from Replica DB B, which lags by \d+ ms \|/,
+    /\| Read a record\. Can read from Replica DB B, which lags by \d+ ms \| eventual \| eventual \|/,
   );
   expect(text).not.toMatch(/undefined|NaN|\[object/);
 });
@@ -24,7 +24,7 @@ test("the data section names the recovery strategy that the RTO and RPO require"
   const design = await templateDesign("three-tier-vpc");
   const text = textOf(design);
   // This design's recovery time objective (RTO) is two minutes.
-  expect(text).toContain("| Active-active can meet the RTO and RPO, at cost tier 4 of 4 |");
+  expect(text).toContain(" Active-active can meet the RTO and RPO, at cost tier 4 of 4 |");
 });
 
 test("the data section shows the data loss if a write-behind cache crashes", () => {
@@ -45,10 +45,10 @@ test("the data section shows the data loss if a write-behind cache crashes", () 
   };
   const text = textOf(design);
   // The cache buffers 100 writes/s for 1 s, so a crash loses 100 writes.
-  expect(text).toContain("| cache | 1 s (misses objective) | 100 |");
+  expect(text).toContain("| cache | 1 s (misses the RPO) | 100 |");
 });
 
 test("the data section is omitted if the design has no data store", () => {
   const design = emptyDesign("Nothing");
-  expect([...dataSection(contextOf(design)), ...dataAppendix(contextOf(design))]).toEqual([]);
+  expect([...durabilityTables(contextOf(design)), ...distributionTables(contextOf(design))]).toEqual([]);
 });

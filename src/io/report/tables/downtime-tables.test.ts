@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { contextOf, markdownOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { outageAppendix } from "./outages.ts";
+import { downtimeTables } from "./downtime-tables.ts";
 
 async function textOf(template: string): Promise<string> {
-  return markdownOf(outageAppendix(contextOf(await templateDesign(template))));
+  return markdownOf(downtimeTables(contextOf(await templateDesign(template))));
 }
 
 test("the outage appendix shows each cause of downtime and its duration", async () => {
@@ -13,18 +13,18 @@ test("the outage appendix shows each cause of downtime and its duration", async 
   // A region is down for 4 of every 175,324 hours, and a year has 525,960 min, so yearly downtime is 525,960 × 4 /
   // 175,324 = 12 min.
   expect(text).toContain("| Region eu-west | 16% | 12 min |");
-  expect(text).toContain("| Region eu-west | from MTBF and MTTR | 16% |");
+  expect(text).toContain("| Region eu-west. From MTBF and MTTR | 16% |");
 });
 
 test("suggested improvements add redundancy that the design controls, and exclude services with an SLA", async () => {
   const text = await textOf("photo-sharing");
   expect(text).toContain("| Photo storage | 47% | 8.8 h |");
-  const improvements = text.slice(text.indexOf("Improvement (best value first)"));
-  expect(improvements).toMatch(/\| Photos DB: 2 standbys \| [\d.]+ s \| \$[\d,]+ \|/);
+  const improvements = text.slice(text.indexOf("Improvements, best value first"));
+  expect(improvements).toMatch(/\| Photos DB\. 2 standbys \| [\d.]+ s \| \$[\d,]+ \|/);
   expect(improvements).not.toContain("Photo storage");
 });
 
 test("the outage appendix is omitted if the design has no journey", () => {
   const design = emptyDesign("Nothing");
-  expect(outageAppendix(contextOf(design))).toEqual([]);
+  expect(downtimeTables(contextOf(design))).toEqual([]);
 });

@@ -1,0 +1,142 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+
+import type { MetricNameOf, MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import { formatMetricValue, metricHeadingOf } from "#src/core/metrics/definitions/headline-metrics.ts";
+import { analyticMetricOf } from "#src/core/metrics/simulation/analytic-metric-reference.ts";
+import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
+import { describeTotals } from "#src/core/metrics/simulation/describe-totals.ts";
+import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
+import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
+import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { type Blocks, paragraphs, type RichCell, table, titledList } from "#src/io/report/document.ts";
+import { dataTable } from "#src/io/report/tables/data-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
+
+const latencyStats = ["mean", "p50", "p90", "p95", "p99", "p999"] as const;
+const rates = ["offeredPerSecond", "completedPerSecond", "errorRate"] as const;
+const briefMetrics: readonly string[] = [...rates, "p50", "p99", "utilization"];
+const maxEventRows = 20;
+
+const verdictLabels = {
+  "within-interval": "agrees",
+  "within-joint-interval": "agrees (joint interval)",
+  "within-stated-error": "within model error",
+  off: "OFF",
+  unknown: "",
+} as const;
+
+interface Measurement {
+  readonly name: string;
+  readonly metric: MetricReference;
+  readonly measured: Measured;
+}
+
+/** Formats simulation results as text, with confidence intervals and the analytic model's predictions. */
+export function formatSimulationSummary(design: Design, run: DesignRunReport): string {
+  const { report, comparison } = run;
+  const { load, replications, seconds, seed, scenario, events, eventsPerSecond, warmUp, happenings } = report;
+  const totals = describeTotals(design, report);
+  // Sample counts would make equal reasons differ.
+  const missing = measurementsOf(design, report).flatMap(({ measured }) => measured.reason?.replace(/, .*/, ".") ?? []);
+  return writeText([
+    ...paragraphs(
+      `${design.name} at ${formatMultiple(load)} peak load${scenario === null ? "" : `, scenario: ${design.scenarios.get(scenario)?.name ?? scenario}`}`,
+      summarizeCompletion(design, report),
+      `Simulated ${replications} × ${formatNumber(seconds)} s with seed ${seed}: ${formatNumber(events)} events at ${formatRateOf(eventsPerSecond, "events")} of wall-clock time.`,
+      `Warm-up: ${warmUp.inWords}`,
+      "± shows the 95% confidence interval.",
+    ),
+    ...simulationTable(design, run),
+    ...table(
+      ["Journey", "Error cause", "Error rate"],
+      report.journeys.flatMap(({ id, errorRateByCause }) =>
+        Object.entries(errorRateByCause).map(([cause, ratio]) => [
+          journeyName(design, id),
+          cause,
+          formatPercent(ratio),
+        ]),
+      ),
+    ),
+    ...table(
+      ["Time (first run)", "Event", "Location", "Amount"],
+      happenings
+        .slice(0, maxEventRows)
+        .map(({ atSeconds, type, node, edge, amount }) => [
+          `${formatNumber(atSeconds, { digits: 4 })} s`,
+          type,
+          node === null ? (edge ?? "") : nodeName(design, node),
+          amount === 0 ? "" : formatNumber(amount),
+        ]),
+    ),
+    ...paragraphs(
+      happenings.length > maxEventRows ? `${happenings.length - maxEventRows} more events aren't shown.` : "",
+      summarizeComparison(comparison),
+      ...unique(missing).map((reason) => `Missing values: ${reason}`),
+    ),
+    ...titledList(
+      replications === 1 ? "Whole run" : `Whole run, mean of ${replications}`,
+      [...totals.run, ...totals.journeys].map((fact) => fact.join(": ")),
+    ),
+  ]).join("\n");
+}
+
+function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): readonly Measurement[] {
+  return [
+    ...journeys.flatMap((journey) => {
+      const { id, intervals, latencyMs } = journey;
+      const name = journeyName(design, id);
+      const row = (figure: MetricNameOf<"journey">, measured: Measured): Measurement => ({
+        name,
+        metric: { of: "journey", id, figure },
+        measured,
+      });
+      return [
+        ...rates.map((figure) => row(figure, { value: journey[figure], halfWidth95: intervals[figure] })),
+        ...latencyStats.map((figure) => row(figure, latencyMs[figure])),
+      ];
+    }),
+    ...nodes
+      .filter(({ servers, arrivalsPerSecond }) => servers !== null && arrivalsPerSecond > 0)
+      .flatMap(({ id, utilization, intervals, waitMs, residenceMs }): readonly Measurement[] => {
+        const name = nodeName(design, id);
+        const busy = { value: utilization, halfWidth95: intervals.utilization };
+        return [
+          { name, metric: { of: "work", id, figure: "utilization" }, measured: busy },
+          { name, metric: { of: "node", id, figure: "waitMs.mean" }, measured: waitMs.mean },
+          { name, metric: { of: "node", id, figure: "residenceMs.p99" }, measured: residenceMs.p99 },
+        ];
+      }),
+  ];
+}
+
+/** Lists each metric's simulated value, confidence interval, and analytic prediction. */
+export function simulationTable(design: Design, { report, comparison }: DesignRunReport, isBrief = false): Blocks {
+  const comparisons = new Map(comparison.rows.map((row) => [JSON.stringify(analyticMetricOf(row)), row]));
+  const rows = measurementsOf(design, report)
+    .filter(({ metric }) => !isBrief || briefMetrics.includes(metric.figure))
+    .map(({ name, metric, measured }) => {
+      const { theory = null, verdict = "unknown" } = comparisons.get(JSON.stringify(metric)) ?? {};
+      const cell = (value: number | null): RichCell => ({ text: formatMetricValue(metric, value), value });
+      const isTooWide = verdict === "unknown" && theory !== null && measured.halfWidth95 !== null;
+      return {
+        Name: name,
+        Metric: metricHeadingOf(metric),
+        Simulated: cell(measured.value),
+        "±": cell(measured.halfWidth95),
+        Analytic: comparison.withoutTheory === null ? cell(theory) : "",
+        Result: isTooWide ? "inconclusive" : verdictLabels[verdict],
+      };
+    });
+  return dataTable("Simulated metrics", rows);
+}
+
+function summarizeComparison({ rows, withoutTheory }: SimulationComparison): string {
+  if (withoutTheory !== null) return `No comparison with the analytic model: ${withoutTheory}`;
+  const count = (wanted: ComparisonRow["verdict"]): number => rows.filter(({ verdict }) => verdict === wanted).length;
+  const total = rows.length - count("unknown");
+  if (total === 0) return "The analytic model has no metrics to compare.";
+  return `Analytic model vs. simulation, ${total} metrics: ${count("within-interval")} within the confidence interval, ${count("within-joint-interval")} within the joint interval, ${count("within-stated-error")} within the documented model error, and ${count("off")} off.`;
+}

@@ -1,0 +1,100 @@
+import { journeyName } from "#src/core/design/names.ts";
+import { costsByElement, costsByResource, formatCombinedProduct } from "#src/core/metrics/cost-text.ts";
+import {
+  costLineTitle,
+  costOwnerName,
+  formatCostLine,
+  journeyCostMetrics,
+  priceAssumptions,
+} from "#src/core/metrics/definitions/cost-metrics.ts";
+import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import type { CostReport } from "#src/core/results/cost-report.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { capitalize, formatMoney, formatPercent } from "#src/core/util/format.ts";
+import { familyName } from "#src/core/util/group-similar-rows.ts";
+import { type Blocks, caption } from "../document.ts";
+import { groupIdenticalNodes } from "../group-identical-nodes.ts";
+import type { ReportContext } from "../report-context.ts";
+import { dataTable, metricCells, type TableRow } from "./data-table.ts";
+
+type Context = Pick<ReportContext, "design" | "report">;
+
+/** Whole dollars keep a column aligned. */
+export const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(cost) : cost);
+
+/** Returns a monthly cost and its percentage of the total. `metric` explains the cost. */
+export function costColumns({ monthlyTotal }: CostReport, cost: number, metric?: MetricReference): TableRow {
+  const fraction = monthlyTotal ? cost / monthlyTotal : 0;
+  return {
+    "Monthly cost": { text: formatCost(cost), value: cost, metric, metricTitle: "monthly cost" },
+    "Percent of total": {
+      text: fraction > 0 && fraction < 0.01 ? "<1%" : formatPercent(Math.round(100 * fraction) / 100),
+      meter: fraction,
+    },
+  };
+}
+
+/** Lists components and connections with the arithmetic of each billed item. Identical components share a row. */
+export function componentCostTable({ design, report }: Context): Blocks {
+  const elements = costsByElement(design, report).map(({ lines, ...element }) => ({
+    ...element,
+    note: lines
+      .filter(({ monthlyCost }) => monthlyCost)
+      .map((line) => `${costLineTitle(line)}${line.id === element.id ? "" : " for replicas"}: ${formatCostLine(line)}`)
+      .join(";\n"),
+    family: familyName(element.name),
+  }));
+  return dataTable(
+    "Components by monthly cost, highest first",
+    groupIdenticalNodes(elements).map(({ name, all, row: { of, id, note, monthlyCost } }) => ({
+      Component: {
+        text: all.length === 1 ? name : `${name} (each)`,
+        note,
+        [of === "node" ? "nodes" : "edges"]: all.map((element) => element.id),
+      },
+      ...costColumns(report.cost, monthlyCost, {
+        of: of === "node" ? "component-cost" : "edge-cost",
+        id,
+        figure: "monthlyCost",
+      }),
+    })),
+  );
+}
+
+export function journeyCostTable({ design, report }: Context): Blocks {
+  const rows = report.journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
+    const { cell } = metricCells(journeyCostMetrics, journey, { of: "journey-cost", id: journey.id });
+    return {
+      Journey: journeyName(design, journey.id),
+      "Per 1M requests": cell("costPerMillionRequests"),
+      ...costColumns(report.cost, journey.monthlyCost ?? 0, cell("monthlyCost").metric),
+    };
+  });
+  return [
+    ...dataTable("Journeys by monthly cost, highest first", rows),
+    ...caption("Each component's cost is divided among the journeys that call it."),
+  ];
+}
+
+export function resourceCostTable({ design, report }: Context): Blocks {
+  return dataTable(
+    "Resources by monthly cost, highest first",
+    costsByResource(report).map(({ title, lines, monthlyCost }) => ({
+      Resource: {
+        text: title,
+        note: formatCombinedProduct(lines) ?? lines.map((line) => costOwnerName(design, line)).join(", "),
+      },
+      ...costColumns(report.cost, monthlyCost),
+    })),
+  );
+}
+
+export function priceSourceTable({ design, report }: Context): Blocks {
+  return dataTable(
+    "Sources of the prices",
+    priceAssumptions(design, report.cost.lines).map(({ setting, value, source }) => ({
+      Resource: { text: setting, note: capitalize(source.replace(/^default[:,] /, "")) },
+      "Unit price": value,
+    })),
+  );
+}

@@ -1,0 +1,341 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { autoscalingMetrics } from "#src/core/metrics/definitions/autoscaling-metrics.ts";
+import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts";
+import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
+import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
+import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
+import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
+import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
+import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/replication-metrics.ts";
+import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
+import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
+import {
+  describeFullRecovery,
+  describePartitionBehavior,
+  describeStaleSource,
+  growthLimitTitles,
+  maxCostClass,
+  missingSettingTitles,
+  recoveryStrategyTitles,
+  splitBrainDescriptions,
+  suggestRecoveryStrategy,
+} from "#src/core/metrics/text/data-text.ts";
+import type { QuorumReport, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
+import type { GrowthReport, RecoveryReport, StoreReport } from "#src/core/results/data-store-report.ts";
+import { sum, unique } from "#src/core/util/collections.ts";
+import {
+  capitalize,
+  formatCompactDuration,
+  formatCount,
+  formatDays,
+  formatRate,
+  NO_VALUE,
+} from "#src/core/util/format.ts";
+import { type Blocks, type RichCell, strong, text } from "../document.ts";
+import type { ReportContext } from "../report-context.ts";
+import { mergeByNode, metricCells, nodeCell, type TableRow, titledTable } from "./data-table.ts";
+import { shardTable } from "./shard-table.ts";
+
+type Context = Pick<ReportContext, "design" | "report">;
+
+/** Shows read consistency, data loss on failure, and disaster recovery. Empty if the design has no data store. */
+export function durabilityTables({ design, report }: Context): Blocks {
+  const { data } = report;
+  if (data.stores.length === 0) return [];
+  const { summary, details } = dataHeadline(design, data);
+  return [
+    ...text(strong(`${summary}.`), ...details.map((sentence) => ` ${sentence}`)),
+    ...titledTable(
+      "Consistency by read journey",
+      data.journeys
+        .filter(({ sources, consistency }) => sources.length > 0 || consistency !== "eventual")
+        .map((read) => consistencyRow(design, read)),
+    ),
+    ...titledTable(
+      "Failure behavior by data store",
+      mergeByNode(data.stores).map((store) => failureRow(design, store)),
+    ),
+    ...titledTable(
+      "Unflushed writes by cache",
+      report.nodes.flatMap(({ id: node, cache }) => {
+        if (!cache?.unstoredWrites || cache.storeLagMs == null) return [];
+        const objectiveMs = design.requirements.recoveryPointObjectiveMs;
+        const meetsRpo = objectiveMs === undefined ? null : cache.storeLagMs <= objectiveMs;
+        const { cell } = metricCells(cacheMetrics, cache, { of: "cache", id: node });
+        return {
+          Cache: nodeCell(design, [node]),
+          "Loss window": withObjective(cell("storeLagMs"), meetsRpo, "RPO"),
+          "Writes lost": cell("unstoredWrites"),
+        };
+      }),
+    ),
+    ...titledTable(
+      "Recovery from a region outage",
+      data.recovery.map((recovery) => recoveryRow(design, recovery)),
+    ),
+  ];
+}
+
+function withObjective(cell: RichCell, meets: boolean | null, objective: "RTO" | "RPO"): RichCell {
+  if (meets === null) return cell;
+  const note = `${meets ? "meets" : "misses"} the ${objective}`;
+  return { ...cell, tone: meets ? "info" : "missed", note, inlineNote: note };
+}
+
+function consistencyRow(design: Design, { id, sources, ...read }: ReadReport): TableRow {
+  const causes = mergeByNode(sources).map(
+    (source) => `${describeStaleSource(design, source)}${source.nodes.length > 1 ? " (and similar components)" : ""}`,
+  );
+  const rates = sources.flatMap(({ staleReadsPerSecond }) => staleReadsPerSecond ?? []);
+  // The explanation covers only the first cause.
+  const first = sources.find(({ staleReadsPerSecond }) => staleReadsPerSecond !== null);
+  return {
+    Journey: {
+      text: journeyName(design, id),
+      note: capitalize(causes.join("; ") || "never reads stale data"),
+      nodes: sources.map(({ node }) => node),
+    },
+    Required: read.consistency,
+    Actual: { text: read.offered, tone: read.keepsConsistency ? "info" : "missed" },
+    "Stale reads": first
+      ? metricCells(readSourceMetrics, first, { of: "read-source", id, node: first.node }).cell("staleReadsPerSecond", {
+          text: formatRate(sum(rates), { digits: 2 }),
+        })
+      : sources.length === 0
+        ? "none"
+        : "unknown",
+  };
+}
+
+type Store = StoreReport & { readonly nodes: readonly string[] };
+
+function failureRow(design: Design, store: Store): TableRow {
+  const { oneLost, allLost } = store;
+  const { cell } = metricCells(dataStoreMetrics, store, { of: "store", id: store.node });
+  return {
+    "Data store": nodeCell(design, store.nodes, capitalize(describeFullRecovery(oneLost))),
+    "One fails: downtime": withObjective(cell("oneLost.downMs"), oneLost.meetsTime, "RTO"),
+    "One fails: lost writes": withObjective(
+      cell("oneLost.lostWrites", { text: formatLostWrites(oneLost.lostWrites) }),
+      oneLost.meetsLoss,
+      "RPO",
+    ),
+    "All fail: downtime": allLost ? withObjective(cell("allLost.downMs"), allLost.meetsTime, "RTO") : NO_VALUE,
+    "All fail: data loss": allLost
+      ? withObjective(cell("allLost.lossMs", allLost.lossMs === null ? { text: "all" } : {}), allLost.meetsLoss, "RPO")
+      : NO_VALUE,
+  };
+}
+
+function formatLostWrites(count: number | null): string {
+  if (count === null) return "unbounded";
+  return count > 0 && count < 1 ? "< 1" : formatCount(Math.round(count));
+}
+
+function recoveryRow(design: Design, recovery: RecoveryReport): TableRow {
+  const { region, strategy, costClass } = recovery;
+  const { cell } = metricCells(recoveryMetrics, recovery, { of: "recovery", id: region });
+  const rangeCell = (name: "downMs" | "lossMs", unknown: string): RichCell => {
+    const range = recovery[name];
+    if (range === null) return { text: unknown };
+    const ends = [range.least, range.most].map((ms) => formatCompactDuration(ms, { digits: 2 }));
+    return cell(`${name}.most`, { text: unique(ends).join(" to ") });
+  };
+  const note = [
+    strategy === "none"
+      ? "No backup or second region is configured"
+      : `${recoveryStrategyTitles[strategy]} (${recovery.isStated ? "configured" : "inferred"})`,
+    suggestRecoveryStrategy(recovery) ?? [],
+  ]
+    .flat()
+    .join(". ");
+  return {
+    "Failed region": region === null ? { text: "Single region", note } : nodeCell(design, [region], note),
+    "Recovery time": withObjective(rangeCell("downMs", "unknown"), recovery.meetsTime, "RTO"),
+    "Data loss": withObjective(
+      rangeCell("lossMs", strategy === "none" ? "all" : "unbounded"),
+      recovery.meetsLoss,
+      "RPO",
+    ),
+    "Cost tier": cell("costClass", { text: `${costClass} of ${maxCostClass}` }),
+  };
+}
+
+/** Shows how data stores are replicated and sharded. */
+export function distributionTables({ design, report: { data } }: Context): Blocks {
+  return [
+    ...titledTable(
+      "Network partitions and failures tolerated",
+      mergeByNode(data.stores).map((store) => {
+        const { cell } = metricCells(dataStoreMetrics, store, { of: "store", id: store.node });
+        const choice = store.underPartition === "consistent" ? "consistent (CP)" : "available (AP)";
+        const splitBrain = store.splitBrain === null ? "" : ` ${splitBrainDescriptions[store.splitBrain]}`;
+        return {
+          "Data store": nodeCell(
+            design,
+            store.nodes,
+            `Stays ${choice}: ${describePartitionBehavior(store)}.${splitBrain}`,
+          ),
+          "For writes": cell("tolerates.writes"),
+          "For reads": cell("tolerates.reads"),
+        };
+      }),
+    ),
+    ...titledTable(
+      "Replication lag and stale reads by replica",
+      mergeByNode(data.replicas, "primary", "edge").map((replica) => {
+        const { cell } = metricCells(replicaMetrics, replica, { of: "copy", id: replica.edge });
+        const primary = replica.nodes.length === 1 ? ` of ${nodeName(design, replica.primary)}` : "";
+        return {
+          Replica: nodeCell(
+            design,
+            replica.nodes,
+            `${replica.mode === "synchronous" ? "Sync" : "Async"} replica${primary}`,
+          ),
+          "Mean lag": cell("lag.mean"),
+          "p99 lag": cell("lag.p99"),
+          ...staleReadColumns(replica, replica.edge),
+        };
+      }),
+    ),
+    ...titledTable(
+      "Quorums and stale reads",
+      data.quorums.map((quorum) => {
+        const { node, replicas, writeQuorum, readQuorum, overlaps } = quorum;
+        const note = `N ${replicas}, W ${writeQuorum}, R ${readQuorum}: W + R ${overlaps ? ">" : "≤"} N`;
+        return { "Data store": nodeCell(design, [node], note), ...staleReadColumns(quorum, node) };
+      }),
+    ),
+    ...titledTable(
+      "Sharding by component",
+      data.sharding.map((sharding) => {
+        const { node, hottest, hottestOverMean, placement } = sharding;
+        const { cell, columns } = metricCells(shardingMetrics, sharding, { of: "sharding", id: node });
+        const note = hottest !== null && hottestOverMean > 1.005 ? `Busiest: ${nodeName(design, hottest)}` : "";
+        return {
+          Component: nodeCell(design, [node], note),
+          ...columns("shards", "hottestUtilization", "hottestOverMean"),
+          "Moved: hash ring": placement === "modulo" ? "" : cell("movedBySlots"),
+          "Moved: modulo": placement === "slots" ? "" : cell("movedByModulo"),
+        };
+      }),
+      "Moved is the percentage of keys that move if you add a shard.",
+    ),
+    ...titledTable(
+      "Scatter-gather reads",
+      data.sharding
+        .filter(({ scattered }) => scattered !== null)
+        .map((sharding) => {
+          const { cell } = metricCells(shardingMetrics, sharding, { of: "sharding", id: sharding.node });
+          return {
+            Component: nodeCell(design, [sharding.node]),
+            Reads: cell("scattered.shareOfReads"),
+            "Shards per read": cell("scattered.shardsAsked"),
+            "Extra calls": cell("scattered.extraPerSecond"),
+            "p99 of one": cell("scattered.oneP99Ms"),
+            "p99 of all": cell("scattered.slowestP99Ms"),
+          };
+        }),
+    ),
+    ...data.sharding.flatMap((sharding) => shardTable(design, sharding)),
+  ];
+}
+
+/** Returns the probability of a stale read 1, 10, and 100 ms after a write. */
+function staleReadColumns(row: ReplicaReport | QuorumReport, id: string): TableRow {
+  const columns = [1, 10, 100].map((afterMs) =>
+    metricCells({ probability: staleReadMetric(afterMs) }, row, { of: "stale-read", id, afterMs }).columns(
+      "probability",
+    ),
+  );
+  return Object.assign({}, ...columns);
+}
+
+/** Shows how consumers and autoscaled components cope with a backlog, and how much data the requirements imply. */
+export function flowTables({ design, report: { nodes, data } }: Context): Blocks {
+  const consumers = nodes.flatMap(({ id, arrivalsPerSecond, backlog }) =>
+    backlog === null
+      ? []
+      : { id, backlog, ...metricCells(backlogMetrics, { arrivalsPerSecond, ...backlog }, { of: "backlog", id }) },
+  );
+  const volume = data.volume && metricCells(volumeMetrics, data.volume, { of: "volume" });
+  return [
+    ...titledTable(
+      "Backlog by consumer",
+      consumers.map(({ id, backlog, cell }) => ({
+        Consumer: nodeCell(design, [id], `Reads from ${nodeNames(design, backlog.brokers).join(", ")}`),
+        Growth: cell("growthPerSecond"),
+        "Dead letters": cell("deadLettersPerSecond"),
+        "Time to loss": cell("losesAfterMs"),
+        "Idle instances": backlog.idleInstances > 0 ? cell("idleInstances") : "",
+      })),
+    ),
+    ...titledTable(
+      "Consumer outages",
+      consumers.map(({ id, cell }) => ({
+        Consumer: nodeCell(design, [id]),
+        "Backlog after 1 min": cell("outageMinute.backlog"),
+        "Time to drain": cell("outageMinute.drainMs"),
+        "Time to loss": cell("losesAfterOutageMs"),
+      })),
+    ),
+    ...titledTable(
+      "Autoscaling by component",
+      data.autoscaling.map((scaling) => {
+        const { node, minInstances, maxInstances } = scaling;
+        const { cell, columns } = metricCells(autoscalingMetrics, scaling, { of: "autoscaling", id: node });
+        return {
+          Component: nodeCell(design, [node], `${formatCount(minInstances)} to ${formatCount(maxInstances)} instances`),
+          ...columns("instances", "reactionMs"),
+          "Backlog at 2× load": cell("backlog"),
+          "Time to drain": cell("drainMs"),
+        };
+      }),
+    ),
+    ...titledTable(
+      "Data volume from the requirements",
+      volume === null
+        ? []
+        : [
+            {
+              "Per day": volume.cell("bytesPerDay"),
+              "Ingest bandwidth": volume.cell("ingestBitsPerSecond"),
+              [data.volume?.retentionDays === null ? "Stored after one year" : "Stored"]: volume.cell("bytesKept"),
+            },
+          ],
+    ),
+  ];
+}
+
+export function storageGrowthTable(design: Design, { stores, horizonDays }: GrowthReport): Blocks {
+  return titledTable(
+    "Storage growth",
+    mergeByNode(stores).map((store) => {
+      const { cell, columns } = metricCells(growthMetrics, store, { of: "growth", id: store.node });
+      return {
+        "Data store": nodeCell(design, store.nodes),
+        ...columns("bytesPerDay"),
+        [`Size after ${formatDays(horizonDays)}`]: cell("bytesAtHorizon"),
+        ...columns("diskBytes"),
+        "Missing inputs": store.missing.map((name) => missingSettingTitles[name]).join(", "),
+      };
+    }),
+  );
+}
+
+export function resourceLimitTable(design: Design, { limits, horizonDays }: GrowthReport): Blocks {
+  return titledTable(
+    "Resource limits, earliest first",
+    mergeByNode(limits).map((limit) => {
+      const { node, resource, fullAfterDays } = limit;
+      const { cell, columns } = metricCells(growthLimitMetrics, limit, { of: "limit", id: node, resource });
+      const isSoon = fullAfterDays !== null && fullAfterDays <= horizonDays;
+      return {
+        Resource: nodeCell(design, limit.nodes, growthLimitTitles[resource]),
+        ...columns("used", "warnAfterDays"),
+        "Time to 100%": cell("fullAfterDays", { tone: isSoon ? "missed" : "info" }),
+      };
+    }),
+  );
+}

@@ -1,0 +1,151 @@
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
+import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts";
+import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import {
+  availabilityCaveat,
+  describeCutSet,
+  failsWithoutOutage,
+  formatImprovementUnits,
+  formatLoadCaveat,
+  sortByCostEffectiveness,
+} from "#src/core/metrics/text/availability-text.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { formatCount, formatPercent } from "#src/core/util/format.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
+import { dayMs } from "#src/core/util/time-units.ts";
+import { type Blocks, caption } from "../document.ts";
+import { formatNameList } from "../group-identical-nodes.ts";
+import type { ReportContext } from "../report-context.ts";
+import { factTable, mergeByNode, metricCells, nodeCell, type TableRow, titledTable } from "./data-table.ts";
+
+const maxRows = 10;
+/** Causes with a smaller fraction of the downtime are omitted. */
+const minDowntimeFraction = 0.0001;
+/** Improvements that save less than one second per year are omitted. */
+const minSavedMinutes = 1 / 60;
+
+const availabilitySources = {
+  "service-level": "From SLA",
+  "failures-and-repairs": "From MTBF and MTTR",
+  definition: "Never fails",
+} as const;
+
+type Context = Pick<ReportContext, "design" | "report">;
+
+/**
+ * Shows downtime per journey, its causes, each component's contribution, and the most cost-effective improvements. The
+ * causes are those of `journey`, or else of the whole design.
+ */
+export function downtimeTables(context: Context, journey?: JourneyReport): Blocks {
+  const { design, report } = context;
+  if (report.journeys.length === 0) return [];
+  const { columns } = metricCells(designOutageMetrics, report.outages, { of: "outages", id: null });
+  return [
+    ...factTable(
+      "Availability of the design",
+      columns("requestAvailability", "downtimeMinutesPerYear", "outagesPerYear", "meanOutageMinutes"),
+    ),
+    ...titledTable(
+      "Availability by journey",
+      report.journeys.map((each) => journeyRow(context, each)),
+      "Downtime weights each outage by the requests that it fails.",
+      formatLoadCaveat(design, report),
+      availabilityCaveat,
+    ),
+    ...cutSetTable(context, journey),
+    ...titledTable(
+      "Importance by component",
+      mergeByNode(
+        report.nodes.flatMap(({ id, availabilityFrom, importance }) =>
+          importance === null || importance.criticality < minDowntimeFraction
+            ? []
+            : { node: id, kind: design.nodes.get(id)?.kind, availabilityFrom, ...importance },
+        ),
+      )
+        .toSorted(descending(({ criticality }) => criticality))
+        .slice(0, maxRows)
+        .map((row) => ({
+          Component: nodeCell(design, row.nodes, availabilitySources[row.availabilityFrom]),
+          ...metricCells(importanceMetrics, row, { of: "importance", id: row.node }).columns(
+            "criticality",
+            "birnbaum",
+            "riskAchievementWorth",
+            "riskReductionWorth",
+          ),
+        })),
+      "Criticality is the percentage of the time with any impact that the component causes.",
+    ),
+    ...titledTable(
+      "Improvements, best value first",
+      sortByCostEffectiveness(report.outages.improvements)
+        .filter(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minSavedMinutes)
+
+        .slice(0, maxRows)
+        .map((row) => ({
+          Component: nodeCell(design, [row.node], formatImprovementUnits(row)),
+          ...metricCells(improvementMetrics, row, { of: "improvement", id: row.node }).columns(
+            "downtimeSavedMinutesPerYear",
+            "monthlyCost",
+          ),
+        })),
+    ),
+  ];
+}
+
+function journeyRow({ design, report }: Context, journey: JourneyReport): TableRow {
+  const { id } = journey;
+  const target = availabilityTargetOf(design, design.journeys.get(id));
+  const isMissed = journey.meetsAvailabilityTarget === false;
+  const { cell, columns } = metricCells(outageMetrics, journey, { of: "outages", id });
+  return {
+    Journey: {
+      text: journeyName(design, id),
+      note: target === undefined ? "" : `${isMissed ? "Misses" : "Meets"} its ${formatPercent(target)} SLO`,
+    },
+    Availability: metricCells(journeyMetrics, journey, { of: "journey", id }).cell("answeredRatio", {
+      text: formatJourneyAvailability(report.verdict, journey),
+      tone: isMissed ? "missed" : "info",
+      note: failsWithoutOutage(journey) ? `Outages only: ${cell("availability").text}` : "",
+    }),
+    "Downtime per year": cell("downtimeMinutesPerYear"),
+    ...columns("outagesPerYear", "meanOutageMinutes"),
+  };
+}
+
+/** Lists the smallest combinations of component failures that cause an outage (minimal cut sets). */
+function cutSetTable({ design, report }: Context, journey: JourneyReport | undefined): Blocks {
+  const outages = journey ?? report.outages;
+  const { cutSets, cutSetCount, downtimeRangeMinutesPerYear: range } = outages;
+  if (range !== null) {
+    const [least, most] = range.map((minutes) => formatAmount("minutes", minutes, 2));
+    return caption(`The design is too large for an exact result. Yearly downtime is between ${least} and ${most}.`);
+  }
+  if (cutSetCount === null) return caption("There are too many failure combinations to list.");
+  const rows = cutSets
+    .map((cutSet, index) => ({ ...cutSet, index, kinds: cutSet.nodes.map((id) => design.nodes.get(id)?.kind) }))
+    .filter(({ shareOfDowntime }) => shareOfDowntime >= minDowntimeFraction);
+  return titledTable(
+    `Causes of downtime${journey === undefined ? "" : ` of ${journeyName(design, journey.id)}`}`,
+    groupSimilarRows(rows, ["index", "nodes", "awaitingCopy"]).map(({ row, all }) => {
+      const { cell } = metricCells(cutSetMetrics, row, { of: "cut-set", id: journey?.id ?? null, cutSet: row.index });
+      const others = all.slice(1).map(({ nodes }) => nodeNames(design, nodes).join(" + "));
+      return {
+        Failure: {
+          text: describeCutSet(design, report.nodes, row) || "Down even with no failures",
+          note: others.length === 0 ? "" : `The same for ${formatNameList(others)}`,
+          nodes: all.flatMap(({ nodes }) => nodes),
+        },
+        "Percent of downtime": cell("shareOfDowntime", { meter: row.shareOfDowntime }),
+        "Time per year": formatAmount("time", row.probability * periodDays.year * dayMs, 2),
+        "Failed requests": journey === undefined ? "" : cell("failedFraction"),
+      };
+    }),
+    `Failure combinations that cause an outage: ${formatCount(cutSetCount)}.`,
+  );
+}

@@ -1,0 +1,98 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { formatMetric, metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
+import { hopMetrics, latencyTargetMetric } from "#src/core/metrics/definitions/path-metrics.ts";
+import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
+import type { Blocks } from "../document.ts";
+import type { ReportContext } from "../report-context.ts";
+import { dataTable, factTable, mergeByNode, metricCells, nodeCell, type TableRow } from "./data-table.ts";
+
+const percentiles = ["mean", "p50", "p90", "p95", "p99", "p999"] as const;
+
+/** Returns a journey's name, the given metrics, and its availability. */
+export function journeyColumns(
+  design: Design,
+  { verdict }: AnalysisReport,
+  journey: JourneyReport,
+  ...names: readonly (keyof typeof journeyMetrics)[]
+): TableRow {
+  const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id: journey.id });
+  return {
+    Journey: journeyName(design, journey.id),
+    ...columns(...names),
+    Availability: cell("answeredRatio", { text: formatJourneyAvailability(verdict, journey) }),
+  };
+}
+
+/** Shows one journey's latency distribution, its SLOs, and its throughput. */
+export function journeyTable(
+  { design, report }: Pick<ReportContext, "design" | "report">,
+  journey: JourneyReport,
+): Blocks {
+  const { id, latencyMs, targets, maxPerSecond, bottleneck, closed } = journey;
+  const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id });
+  const latencies = percentiles.flatMap((name) => {
+    const ms = latencyMs[name];
+    const meter = ms === null ? 0 : ms / (latencyMs.p999 || 1);
+    return ms === null ? [] : [[metricHeading(journeyMetrics[name]), cell(name, { meter, isStrong: name === "p99" })]];
+  });
+  const slos = targets.map((slo, target) => [
+    `p${formatNumber(slo.percentile, { digits: 6 })} SLO of ${formatDurationMs(slo.ms)}`,
+    metricCells({ actualMs: latencyTargetMetric }, slo, { of: "target", id, target }).cell("actualMs", {
+      note: slo.isNotEvaluated ? "Not evaluated" : slo.met ? "Met" : "Missed",
+      tone: slo.met || slo.isNotEvaluated ? "info" : "missed",
+    }),
+  ]);
+  const users = closed && metricCells(closedJourneyMetrics, closed, { of: "closed", id });
+  return factTable(`Latency and throughput of ${journeyName(design, id)}`, {
+    ...Object.fromEntries([...latencies, ...slos]),
+    ...columns("completedPerSecond"),
+    "Error rate": journey.errorRate ? cell("errorRate") : "",
+    Availability: cell("answeredRatio", { text: formatJourneyAvailability(report.verdict, journey) }),
+    "Journey rate at saturation":
+      maxPerSecond === null || bottleneck === null
+        ? ""
+        : cell("maxPerSecond", {
+            text: formatMetric(journeyMetrics.maxPerSecond, journey, report),
+            note: `${nodeName(design, bottleneck)}${report.withScaling === undefined ? "" : ", without scaling"}`,
+          }),
+    "Retry amplification": journey.retryAmplification > 1 ? cell("retryAmplification") : "",
+    ...users?.columns("users"),
+    ...(closed?.bounds && users?.columns("saturationUsers", "asymptotic.throughputPerSecond.most")),
+  });
+}
+
+/** Breaks down a journey's mean latency by component, slowest first. Times are per request, summed over all calls. */
+export function latencyTable(design: Design, { id, breakdown }: JourneyReport): Blocks {
+  const hops = breakdown.map((hop) => ({
+    ...hop,
+    kind: design.nodes.get(hop.node)?.kind,
+    totalMs: hop.waitMs === null ? Number.POSITIVE_INFINITY : hop.serviceMs + hop.waitMs + hop.networkMs,
+  }));
+  return dataTable(
+    "Mean calls and time per request, by component",
+    mergeByNode(hops.filter(({ totalMs }) => totalMs > 0))
+      .toSorted(descending(({ totalMs, nodes }) => totalMs * nodes.length))
+      .map((hop) => ({
+        Component: nodeCell(design, hop.nodes),
+        ...metricCells(hopMetrics, hop, { of: "hop", journey: id, node: hop.node }).columns(
+          "visits",
+          "serviceMs",
+          "waitMs",
+          "networkMs",
+        ),
+      })),
+  );
+}
+
+export function peakBacklogColumns(backlog: PeakBacklogReport & { readonly id: string }): TableRow {
+  const { columns } = metricCells(peakBacklogMetrics, backlog, { of: "peak-backlog", id: backlog.id });
+  return columns("overloadMs", "maxBacklog", "maxDelayMs", "drainMs", "cycleMs");
+}

@@ -1,0 +1,67 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { capitalize, formatUtilization } from "#src/core/util/format.ts";
+import { compareImpact } from "#src/core/what-if/drill/rank-outages.ts";
+import {
+  conclusiveRemovals,
+  describeRemoval,
+  formatOutageErrors,
+  formatOutageName,
+  formatOutageVerdict,
+  formatSlowestP99,
+  outageLevelOf,
+} from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/core/what-if/what-if.ts";
+import { type Blocks, type RichCell, strong, titledList } from "../document.ts";
+import { dataTable } from "./data-table.ts";
+
+const levels = { fine: "met", brief: "near", degraded: "near", lost: "missed" } as const;
+
+/** Has a row for each of `consequences`, in the same order. */
+export function outageTable(design: Design, whatIf: WhatIf, consequences: readonly Consequence[]): Blocks {
+  return dataTable(
+    "Impact of each outage",
+    consequences.map((consequence) => {
+      const { loss, saturated, fullestNext, moreLoaded, slowest } = consequence;
+      const level = outageLevelOf(consequence);
+      // A component that the outage adds no load to would repeat in every row.
+      const busiest = saturated[0] ?? (moreLoaded.some(({ node }) => node === fullestNext?.node) ? fullestNext : null);
+      return {
+        Failure: formatOutageName(design, loss),
+        Impact: {
+          text: capitalize(formatOutageVerdict(whatIf, consequence)),
+          tone: levels[level],
+          value: Object.keys(levels).indexOf(level),
+        },
+        Errors: pairCell(
+          formatOutageErrors(consequence),
+          consequence.failedPerSecond || (consequence.transition ?? consequence.interruption)?.failedPerSecond,
+        ),
+        Bottleneck: pairCell(
+          busiest ? [formatUtilization(busiest.utilization), nodeName(design, busiest.node)] : [],
+          busiest?.utilization,
+        ),
+        "p99 change": pairCell(formatSlowestP99(design, consequence), slowest?.afterMs),
+      };
+    }),
+  );
+}
+
+function pairCell([text = "", note = ""]: readonly string[], value: number | null = null): RichCell {
+  return { text, note, value };
+}
+
+/** Sorts by the requests that fail until the repair, most first. */
+export const sortByImpact = (consequences: readonly Consequence[]): readonly Consequence[] =>
+  consequences.toSorted((a, b) => compareImpact(b, a));
+
+export function removalList(design: Design, whatIf: WhatIf): Blocks {
+  return titledList(
+    "Can the component be removed?",
+    conclusiveRemovals(whatIf).map((each) => [
+      strong(`${nodeName(design, each.node)}:`),
+      ` ${describeRemoval(design, each)}`,
+    ]),
+  );
+}
