@@ -156,8 +156,8 @@ describe("intervals from ranges", () => {
 
   it("are the same on every run, and use integer samples for integer settings", () => {
     const overrides = { first: { settings: { instances: 2 }, ranges: { instances: [1, 5], variability: [0.5, 2] } } };
-    expect(intervalsOf(overrides)).toEqual(intervalsOf(overrides));
     const result = intervalsOf(overrides);
+    expect(intervalsOf(overrides)).toEqual(result);
     expect(result.unusableSamples).toBe(0);
     const { interval } = findMetric(result, "maxLoad");
     // Each instance has a capacity of 100 req/s, and the load is 80 req/s.
@@ -167,7 +167,7 @@ describe("intervals from ranges", () => {
   it("narrow when the ranges do", () => {
     const width = (capacity: readonly number[]): number => {
       const { interval } = findMetric(
-        intervalsOf({ rate: { ratePerSecond: 40 }, first: { ranges: { capacityPerSecond: capacity } } }),
+        intervalsOf({ rate: { ratePerSecond: 40 }, first: { ranges: { capacityPerSecond: capacity } } }, 20),
         "p99",
       );
       return (interval?.high ?? 0) - (interval?.low ?? 0);

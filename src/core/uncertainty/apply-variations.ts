@@ -52,30 +52,29 @@ const tolerance = 1e-6;
  */
 function withConsistentLatency(before: DesignNode, after: DesignNode, catalog: Catalog): DesignNode {
   const kind = catalog.get(before.kind);
-  if (kind !== undefined && hasServicePercentiles(after.settings)) {
-    const numberOf = (values: Settings, name: string) =>
-      kind.check(values).length === 0 ? kind.resolve(values)[name] : undefined;
-    return { ...after, settings: scalePercentilesToTiming(after.settings ?? {}, numberOf) };
-  }
-  const explicitMs = after.settings?.["latencyMs"];
-  if (kind === undefined || typeof explicitMs !== "number") return after;
-  const serviceBeforeMs = serviceMsOf(kind.resolve(before.settings ?? {}));
-  const { latencyMs: _latencyMs, ...others } = after.settings ?? {};
-  if (serviceBeforeMs === null || kind.check(others).length > 0) return after;
+  const { settings = {} } = after;
+  if (kind === undefined) return after;
+  const resolve = (values: Settings) => (kind.check(values).length === 0 ? kind.resolve(values) : undefined);
+  if (hasServicePercentiles(settings))
+    return { ...after, settings: scalePercentilesToTiming(settings, (values, name) => resolve(values)?.[name]) };
+  const { latencyMs, ...others } = settings;
+  if (typeof latencyMs !== "number" || !resolve(others)) return after;
   // A default capacity or concurrency can depend on the latency, so omit the latency only if it conflicts.
-  const serviceMs = serviceMsOf(kind.resolve(kind.check(after.settings).length === 0 ? after.settings : others));
-  if (serviceMs === null) return after;
-  const isVaried = before.settings?.["latencyMs"] !== explicitMs;
-  const isServiceTimeOnly = !isVaried && explicitMs <= serviceBeforeMs * (1 + tolerance);
-  const settings: Settings = {
-    ...after.settings,
-    latencyMs: isServiceTimeOnly ? serviceMs : Math.max(explicitMs, serviceMs),
+  const [beforeMs, serviceMs] = [
+    serviceMsOf(kind.resolve(before.settings)),
+    serviceMsOf(resolve(settings) ?? kind.resolve(others)),
+  ];
+  if (Number.isNaN(beforeMs + serviceMs)) return after;
+  const isServiceTimeOnly = before.settings?.["latencyMs"] === latencyMs && latencyMs <= beforeMs * (1 + tolerance);
+  return {
+    ...after,
+    settings: { ...settings, latencyMs: isServiceTimeOnly ? serviceMs : Math.max(latencyMs, serviceMs) },
   };
-  return { ...after, settings };
 }
 
-function serviceMsOf(settings: Readonly<Record<string, unknown>>): number | null {
-  const { concurrency, capacityPerSecond } = settings;
-  if (typeof concurrency !== "number" || typeof capacityPerSecond !== "number") return null;
-  return (concurrency / capacityPerSecond) * 1000;
+/** NaN if the component type lacks either setting. */
+function serviceMsOf({ concurrency, capacityPerSecond }: Readonly<Record<string, unknown>>): number {
+  return typeof concurrency === "number" && typeof capacityPerSecond === "number"
+    ? (concurrency / capacityPerSecond) * 1000
+    : Number.NaN;
 }

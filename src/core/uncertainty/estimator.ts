@@ -58,12 +58,10 @@ export class Estimator {
   readonly #samples: Samples;
   readonly #inputs = new Map<QuantityKey, UncertainInput>();
   readonly #utilizations = new Map<ResourceLimit, Float64Array>();
-  readonly #ones: Float64Array;
 
   constructor(model: EstimatorModel, samples: Samples) {
     this.#model = model;
     this.#samples = samples;
-    this.#ones = this.#column(1);
     for (const input of model.inputs.filter(isEstimated))
       for (const quantity of input.of === "edge" ? ["network" as const] : input.scales)
         this.#inputs.set(`${input.id} ${quantity}`, input).set(`${replicaSetId(input.id)} ${quantity}`, input);
@@ -268,36 +266,35 @@ export class Estimator {
 
   #highestUtilization(limits: readonly ResourceLimit[], isAtMaxCount = false): Sampled {
     const highest = this.#column(0);
-    for (const limit of limits)
-      raiseTo(
-        highest,
-        getOrCreate(this.#utilizations, limit, () => this.#utilization(limit)),
-        (isAtMaxCount && limit.growth?.(Number.POSITIVE_INFINITY)) || 1,
-      );
+    for (const limit of limits) {
+      const column = getOrCreate(this.#utilizations, limit, () => this.#utilization(limit));
+      const growth = (isAtMaxCount && limit.growth?.(Number.POSITIVE_INFINITY)) || 1;
+      for (let sample = 0; sample < highest.length; sample++)
+        highest[sample] = Math.max(Number(highest[sample]), Number(column[sample]) / growth);
+    }
     return fromColumn(highest);
   }
 
   #utilization({ key, node, station, isBlocking, utilization, times }: ResourceLimit): Float64Array {
     const column = this.#column(utilization);
-    for (const [quantity, share] of times)
-      addChange(column, utilization * share, this.#scalesOf(this.#inputs.get(quantity)));
+    for (const [quantity, share] of times) {
+      const scale = this.#scale(quantity);
+      if (scale === one) continue;
+      for (let sample = 0; sample < column.length; sample++)
+        column[sample] = Number(column[sample]) + utilization * share * (scale(sample) - 1);
+    }
     const hasWorkers = isBlocking && station?.edge === null;
     const [work, service] = hasWorkers ? [this.#scale(`${node} work`), this.#scale(`${node} service`)] : [one, one];
     const measured = this.#measured(key);
     if (!hasWorkers && measured === one) return column;
-    for (let sample = 0; sample < column.length; sample++)
-      column[sample] = ((column[sample] ?? 0) * measured(sample) * work(sample)) / service(sample);
-    return column;
+    return column.map((value, sample) => (value * measured(sample) * work(sample)) / service(sample));
   }
 
   #scale(key: QuantityKey): Sampled {
-    return fromColumn(this.#scalesOf(this.#inputs.get(key)));
-  }
-
-  #scalesOf(input: UncertainInput | undefined): Float64Array {
+    const input = this.#inputs.get(key);
     const values = input && this.#samples.values(input);
-    if (!input || !values) return this.#ones;
-    return getOrCreate(scalesByValues, values, () => values.map((value) => scaleAt(input, value)));
+    if (!input || !values) return one;
+    return getOrCreate(scalesByValues, values, () => fromColumn(values.map((value) => scaleAt(input, value))));
   }
 
   #column(value: number): Float64Array {
@@ -314,14 +311,4 @@ export class Estimator {
 }
 
 /** Dozens of estimators share each input's samples. */
-const scalesByValues = new WeakMap<Float64Array, Float64Array>();
-
-function raiseTo(column: Float64Array, other: Float64Array, divisor: number): void {
-  for (let index = 0; index < column.length; index++)
-    column[index] = Math.max(column[index] ?? 0, (other[index] ?? 0) / divisor);
-}
-
-function addChange(column: Float64Array, share: number, scales: Float64Array): void {
-  for (let index = 0; index < column.length; index++)
-    column[index] = (column[index] ?? 0) + share * ((scales[index] ?? 1) - 1);
-}
+const scalesByValues = new WeakMap<Float64Array, Sampled>();
