@@ -54,8 +54,9 @@ export function syncScalingPlan(session: Session): () => void {
     ui.set(scalingPlanSlice, { status: "running", load, steps: ui.get(scalingPlanSlice)?.steps ?? [], isStale: true });
     timer = setTimeout(() => {
       if (ui.get(scalingPlanSlice)?.status !== "running") return;
-      // Let a search that the report started finish first.
-      if (session.store.getState().scaling.progress !== null) return restart(restartDelayMs);
+      // Wait for the user to pause, and for a search that the report started.
+      const { isEditing, scaling } = session.store.getState();
+      if (isEditing || scaling.progress !== null) return restart(restartDelayMs);
       session.startBackgroundAnalysis({ type: "scaling", load, headroom });
       base = session.store.getState().design;
     }, delayMs);
