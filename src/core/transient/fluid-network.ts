@@ -12,6 +12,7 @@ import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-s
 import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
+import { required } from "#src/core/util/required.ts";
 import { totalBackoffMs } from "#src/core/what-if/queue-limits.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
@@ -76,6 +77,7 @@ export class FluidNetwork implements TimingSource {
 
   constructor(variant: Variant, normal?: FluidNetwork) {
     const { model, conditions, unthrottled, graph } = variant.prepared;
+    const visitsOf = (routine: number) => awaitedTraffic(variant.prepared, [[routine, 1]]).arrivals;
     this.variant = variant;
     this.#owed = normal ? normal.#owed : new Map();
     this.#failingMs = normal ? normal.#failingMs : new Map();
@@ -86,22 +88,14 @@ export class FluidNetwork implements TimingSource {
     this.#deliveries = new Set(this.inboxes.flatMap(({ calls }) => calls));
     for (const call of fluidCallsOf(variant)) appendTo(this.#callsTo, call.site.routine, call);
     this.guardedCalls = model.calls.flatMap(({ timeoutMs, circuitBreaker, routine }) =>
-      timeoutMs && circuitBreaker
-        ? { timeoutMs, visits: once(() => awaitedTraffic(variant.prepared, [[routine, 1]]).arrivals) }
-        : [],
+      timeoutMs && circuitBreaker ? { timeoutMs, visits: once(() => visitsOf(routine)) } : [],
     );
     this.#unbufferedSends = unbufferedSendsOf(variant.compiled);
     this.#outcomes = copyOutcomes(conditions);
     this.#calleesFirst = graph.components.flat().reverse();
     this.traffic = unthrottled;
     this.#users = model.journeys.flatMap(({ closed, routine }, journey) =>
-      closed
-        ? {
-            journey,
-            count: closed.users * variant.load,
-            visits: awaitedTraffic(variant.prepared, [[routine, 1]]).arrivals,
-          }
-        : [],
+      closed ? { journey, count: closed.users * variant.load, visits: visitsOf(routine) } : [],
     );
     this.#updateCalls();
     this.#usualSuccess = normal
@@ -113,9 +107,11 @@ export class FluidNetwork implements TimingSource {
   solve(seconds: number, readyOf: ReadyFraction): void {
     const { prepared, load } = this.variant;
     const { model, graph } = prepared;
-    for (const unknown of [...this.queues, ...this.inboxes.map(({ maxDeliveries }) => maxDeliveries)])
-      unknown.restart();
-    for (const { serviceMs } of this.pools) serviceMs.restart();
+    for (const queue of this.queues) queue.restart();
+    for (const { serviceMs, inbox } of this.pools) {
+      serviceMs.restart();
+      inbox?.maxDeliveries.restart();
+    }
     for (let iteration = 0, settled = 0; iteration < maxIterations && settled < 2; iteration++) {
       let error = 0;
       const journeys = model.journeys.map((journey, index) => {
@@ -151,7 +147,7 @@ export class FluidNetwork implements TimingSource {
     for (const { queue, calls, partialCalls, success } of this.inboxes) {
       const { key } = queue.settings;
       this.#failingMs.set(key, success > 1 - tolerance ? 0 : 1000 * seconds + (this.#failingMs.get(key) ?? 0));
-      const failedMessages = (1 - success) * sumBy(calls, (call) => this.traffic.attempts[call] ?? 0);
+      const failedMessages = (1 - success) * sumBy(calls, this.#attemptsOf);
       const kept = seconds * (queue.arrivals.value * (1 - success) - queue.rejected);
       const added = partialCalls.map(({ call, edge, fraction }) => {
         const perMessage = Math.min(1, (this.#sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
@@ -193,8 +189,7 @@ export class FluidNetwork implements TimingSource {
     if (station.dispatch !== "shared-queue")
       queue.scaleTo(ready, ["random", "round-robin", "hash"].includes(station.dispatch));
     const capacity = (1000 * pool.servers * ready) / Math.max(serviceMs.value, 1e-9);
-    const delivered =
-      inbox === null ? 0 : inbox.visits * sumBy(inbox.calls, (call) => this.traffic.attempts[call] ?? 0);
+    const delivered = inbox === null ? 0 : inbox.visits * sumBy(inbox.calls, this.#attemptsOf);
     const direct = Math.max(0, arriving - delivered);
     const backpressure = direct > capacity || queue.waitMs > 0 ? this.#backpressureAt(pool) / (direct || 1) : 0;
     const error = queue.update(direct, capacity, seconds, backpressure);
@@ -255,7 +250,7 @@ export class FluidNetwork implements TimingSource {
     const blend = (before: number, after: number): number => before + late * (after - before);
     const [attempts, leaving] = [blend(early.attempts, final.attempts), blend(success, 1)];
     const arriving = sumBy(calls, (call) => this.#sentOver(call));
-    const delivered = sumBy(calls, (call) => this.traffic.attempts[call] ?? 0) / attempts;
+    const delivered = sumBy(calls, this.#attemptsOf) / attempts;
     // A failed message would fail again, so a consumer works on its backlog only as fast as nearly all succeed.
     const target =
       success > 1 - tolerance ? Math.max(1.01 * capacity, maxDeliveries.value) : 1.01 * success * delivered;
@@ -277,8 +272,10 @@ export class FluidNetwork implements TimingSource {
     return Math.max(error, change, late > 0 ? attemptsChange : 0);
   }
 
+  readonly #attemptsOf = (call: number): number => required(this.traffic.attempts[call], "call rate");
+
   #sentOver(call: number): number {
-    return (this.traffic.attempts[call] ?? 0) / (this.#outcomes.attempts[call] || 1);
+    return this.#attemptsOf(call) / (this.#outcomes.attempts[call] || 1);
   }
 
   #successOf({ calls, flushes }: Inbox): number {
@@ -286,7 +283,7 @@ export class FluidNetwork implements TimingSource {
     const failuresOf = ({ call, routine }: Flush): number =>
       (this.#sentOver(call) * (1 - this.ofCall(call).success)) /
       ((this.traffic.visits[routine] ?? 0) * (this.timings[routine]?.success ?? 1));
-    const weightOf = (call: number): number => (this.traffic.attempts[call] ?? 0) + 1e-30;
+    const weightOf = (call: number): number => this.#attemptsOf(call) + 1e-30;
     const successOf = (call: number): number =>
       this.ofCall(call).success * flushedFraction(flushes.get(call) ?? [], failuresOf);
     return calls.length === 0 ? 1 : sumBy(calls, (call) => weightOf(call) * successOf(call)) / sumBy(calls, weightOf);

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { Damped } from "./damped.ts";
 
@@ -81,7 +81,7 @@ export class FluidQueue {
   }
 
   get length(): number {
-    return sumBy(this.#start, (length) => length);
+    return sum(this.#start);
   }
 
   /** Takes over the backlog of the same queue in the previous stage. */

@@ -4,7 +4,7 @@ import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
-import { detectionTimes, failoverTimes, stateAfter } from "#src/core/what-if/assess-outage.ts";
+import { detectionTimes, failoverTimes, type NodeTimes, stateAfter } from "#src/core/what-if/assess-outage.ts";
 import { settleCascade, withFailures } from "#src/core/what-if/settle-cascade.ts";
 import { type Variant, type VariantBase, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { type ScalingFleet, steadyCountOf } from "./scaling-fleet.ts";
@@ -14,9 +14,9 @@ export interface Stage {
   readonly endMs: number;
   readonly variant: Variant;
   /** The nodes whose failover ended before this stage, and how long it took. */
-  readonly failovers?: ReadonlyMap<string, number>;
+  readonly failovers?: NodeTimes;
   /** The nodes whose failed instances still get traffic, and the time that health checks take to remove them. */
-  readonly undetected?: ReadonlyMap<string, number>;
+  readonly undetected?: NodeTimes;
   /** The failed instances that an autoscaler hasn't replaced yet. */
   readonly lost?: readonly LostInstances[];
   /** Set if a failover, health check, or replacement ends the stage, so the next one has the same effects. */
@@ -25,7 +25,9 @@ export interface Stage {
 
 export interface LostInstances {
   readonly node: string;
+  /** `count` of the `running` instances fail. */
   readonly count: number;
+  readonly running: number;
   readonly untilMs: number;
 }
 
@@ -68,12 +70,7 @@ export function* stagesOf(
       return fleet?.isAssumed ? countAt(fleet.starting, failedAtMs, fleet.from) : steadyCountOf(rest, id);
     };
     const lost = lostInstances(rest, state, active, failedAtMs, runningOf);
-    const left = new Map(state.instancesLeft);
-    for (const { node, count } of lost) left.set(node, 1 - count / runningOf(node));
-    const running = new Map(lost.map(({ node }) => [node, runningOf(node)]));
-    const checks = detectionTimes(during.value, left, running).filter(
-      ([id]) => !rest.compiled.state.instancesLeft.has(id),
-    );
+    const checks = detectionTimes(rest.analysis, during.value, lost);
     const switches = [...failovers, ...checks]
       .map(([, ms]) => failedAtMs + ms)
       .concat(lost.map(({ untilMs }) => untilMs));
@@ -83,15 +80,13 @@ export function* stagesOf(
       const undetected = checks.filter(([, ms]) => untilMs <= failedAtMs + ms);
       const replaced = lost.filter((each) => untilMs > each.untilMs);
       const failures = withReplacements({ ...state, ...stateAfter(state, finished, undetected) }, rest, replaced);
-      const variant =
-        finished.length + undetected.length + replaced.length > 0
-          ? withFailures(during.value, base.catalog, failures)
-          : during.value;
+      const isChanged = finished.length + undetected.length + replaced.length > 0;
+      const variant = isChanged ? withFailures(during.value, base.catalog, failures) : during.value;
       yield succeed({
         endMs: untilMs,
         variant: settleCascade(variant, base.catalog, wasSaturated)?.variant ?? during.value,
-        failovers: new Map(finished),
-        undetected: new Map(undetected.map(([id, ms]) => [id, ms])),
+        failovers: finished,
+        undetected: undetected.map(([id, ms]) => [id, ms]),
         lost: lost.filter((each) => untilMs <= each.untilMs),
         isTransient: untilMs < endMs,
       });
@@ -119,7 +114,7 @@ function lostInstances(
     );
     const count = Math.min(running, inZone + named);
     const ms = replacedAfterMs(resolved, count);
-    return count > 0 && ms !== null ? { node: node.id, count, untilMs: atMs + ms } : [];
+    return count > 0 && ms !== null ? { node: node.id, count, running, untilMs: atMs + ms } : [];
   });
 }
 

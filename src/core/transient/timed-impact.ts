@@ -3,7 +3,7 @@ import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -18,7 +18,7 @@ import {
 } from "#src/core/what-if/variant.ts";
 import type { FluidNetwork } from "./fluid-network.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
-import { stagesOf, withTiming } from "./stages.ts";
+import { type Stage, stagesOf, withTiming } from "./stages.ts";
 import { type Schedules, TimelineRun } from "./timeline-run.ts";
 
 /** The instance counts of a component that scales. */
@@ -73,18 +73,14 @@ export function* timedImpact(
   const fleets = scalingFleets(normal, scaling);
   const run = new TimelineRun(normal, fleets, known);
   const progress = (): Progress => ({ done: run.points.length, total: null });
-  const harmSoFar = (): number => sumBy(run.totals.failed, (count) => count) + (run.points.at(-1)?.backlog ?? 0);
+  const harmSoFar = (): number => sum(run.totals.failed) + (run.points.at(-1)?.backlog ?? 0);
   const { network: normalNetwork, usual } = run;
-  const failovers = new Map<string, number>();
+  const stages: Stage[] = [];
   let worst = { network: run.network, serving: run.serving, harm: Number.NEGATIVE_INFINITY };
-  const undetected = new Map<string, number>();
-  const lost = new Map<string, number>();
   let before = 0;
   for (const stage of stagesOf(scaled, rest, timed, fleets)) {
     if (!stage.ok) return firstOf(stage.problem);
-    for (const [node, ms] of stage.value.failovers ?? []) failovers.set(node, ms);
-    for (const [node, ms] of stage.value.undetected ?? []) undetected.set(node, ms);
-    for (const { node, count } of stage.value.lost ?? []) lost.set(node, count);
+    stages.push(stage.value);
     for (const _ of run.runStage(stage.value)) yield progress();
     if (stage.value.isTransient) continue;
     const harm = harmSoFar() - before;
@@ -96,19 +92,16 @@ export function* timedImpact(
   const atEnd = { ...run.totals };
   let { requests } = atEnd;
   // The last messages that failed return only after their redelivery delay.
-  const delays = new Map(
-    run.network.inboxes.map(({ queue, success, policy }) => [
-      queue.settings.key,
-      success < 0.99 && queue.length > 0 && !run.network.variant.compiled.state.down.has(queue.settings.node)
-        ? policy.redeliveryMs
-        : 0,
-    ]),
+  const failing = run.network.inboxes.filter(
+    ({ queue, success }) =>
+      success < 0.99 && queue.length > 0 && !run.network.variant.compiled.state.down.has(queue.settings.node),
   );
+  const delays = new Map(failing.map(({ queue, policy }) => [queue.settings.key, policy.redeliveryMs]));
   const peaksAtEnd = new Map([...run.backlogs].map(([key, { peak }]) => [key, peak]));
   const brokerPeaksAtEnd = new Map(run.brokerPeaks);
   if (!run.isRecovered)
     for (const _ of run.runStage({ variant: rest, endMs: durationMs + maxRecoveryMs }, true)) {
-      const offered = sumBy(run.network.offered, (rate) => rate);
+      const offered = sum(run.network.offered);
       if ((run.points.at(-1)?.failedPerSecond ?? 0) > 0.01 * offered) requests = run.totals.requests;
       if (run.isRecovered) break;
       yield progress();
@@ -155,6 +148,7 @@ export function* timedImpact(
     timeline,
   };
   const settled = worst.network.variant;
+  const lost = new Map(stages.flatMap((stage) => stage.lost ?? []).map(({ node, count }) => [node, count]));
   return succeed({
     impact,
     normal,
@@ -171,8 +165,8 @@ export function* timedImpact(
     network: worst.network,
     normalNetwork,
     usual,
-    failovers,
-    undetected,
+    failovers: new Map(stages.flatMap((stage) => stage.failovers ?? [])),
+    undetected: new Map(stages.flatMap((stage) => stage.undetected ?? [])),
   });
 }
 

@@ -1,5 +1,5 @@
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { addTo, appendTo, getOrCreate, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
@@ -64,12 +64,12 @@ export class TimelineRun {
         const before = queue.length;
         queue.commit(seconds);
         const growth = queue.length > 1.5 * before ? (queue.length - before) / seconds : 0;
-        const length = growth > 0 ? 0 : queue.length;
-        this.#usualQueues.set(queue.settings.key, {
-          length,
+        const { settings, length, rejected, arrivals } = queue;
+        this.#usualQueues.set(settings.key, {
+          length: growth > 0 ? 0 : length,
           growth,
-          rejected: queue.rejected,
-          rate: queue.arrivals.value,
+          rejected,
+          rate: arrivals.value,
         });
       }
     }
@@ -82,7 +82,7 @@ export class TimelineRun {
   /** Without any effects: the error rate, and the nodes whose backlog grows. */
   get usual(): { readonly errorRate: number; readonly growing: readonly string[] } {
     const { offered, queues } = this.#normal;
-    const errorRate = sumBy(this.#usualFailed, (rate) => rate) / (sumBy(offered, (rate) => rate) || 1);
+    const errorRate = sum(this.#usualFailed) / (sum(offered) || 1);
     return {
       errorRate: errorRate < 1e-4 ? 0 : errorRate,
       growing: queues.flatMap(({ settings: { key, node } }) => (this.#usualQueues.get(key)?.growth ? node : [])),
@@ -188,7 +188,7 @@ export class TimelineRun {
     totals.failed = added.map((rate, index) => (totals.failed[index] ?? 0) + seconds * rate);
     totals.requests = network.offered.map((rate, index) => (totals.requests[index] ?? 0) + seconds * rate);
     totals.lostMessages += sumBy(network.inboxes, (inbox) => this.#lostFrom(inbox, fromMs));
-    const multiple = sumBy(network.offered, (rate) => rate) / (sumBy(this.#normal.offered, (rate) => rate) || 1);
+    const multiple = sum(network.offered) / (sum(this.#normal.offered) || 1);
     totals.lostMessages += seconds * excessOf(network.droppedRate(), multiple * this.#normal.droppedRate());
     totals.deadLetters +=
       seconds * excessOf(network.exhaustedRate(false), multiple * this.#normal.exhaustedRate(false));
@@ -204,13 +204,14 @@ export class TimelineRun {
       const isStuck = growth > 0 && (this.backlogs.has(key) || (entrySize > 0 && isMoreLoad(arrivals.value, rate)));
       if (!isAbove && !isStuck) continue;
       const record = getOrCreate(this.backlogs, key, () => ({ node, broker, peak: 0, emptyAtMs: null }));
-      record.peak = Math.max(record.peak, entrySize * (length + expiring));
+      const count = entrySize * (length + expiring);
+      record.peak = Math.max(record.peak, count);
       record.emptyAtMs = null;
-      backlog += entrySize * (length + expiring);
-      if (broker !== undefined) addTo(byBroker, broker, entrySize * (length + expiring));
+      backlog += count;
+      if (broker !== undefined) addTo(byBroker, broker, count);
     }
     for (const [id, count] of byBroker) this.brokerPeaks.set(id, Math.max(count, this.brokerPeaks.get(id) ?? 0));
-    this.points.push({ atMs: toMs, backlog, failedPerSecond: sumBy(added, (rate) => rate) });
+    this.points.push({ atMs: toMs, backlog, failedPerSecond: sum(added) });
   }
 
   /** Returns the messages that overflowed or expired in the step. A broker keeps only those within its retention. */

@@ -1,3 +1,4 @@
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { instanceCountOf } from "#src/core/compile/link/upstreams.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
@@ -173,9 +174,8 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
 
 /** Returns how long requests go to newly failed instances. A failed consumer only delays messages. */
 function requestDetectionTimes({ analysis }: Baseline, variant: Variant): Detections {
-  const { state, model } = variant.compiled;
-  return detectionTimes(variant, state.instancesLeft).filter(
-    ([id]) => !analysis.compiled.state.instancesLeft.has(id) && waitsFor(variant.analysis, model.journeyIds, id),
+  return detectionTimes(analysis, variant).filter(([id]) =>
+    waitsFor(variant.analysis, variant.compiled.model.journeyIds, id),
   );
 }
 
@@ -233,7 +233,7 @@ function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number |
   };
 }
 
-type NodeTimes = readonly (readonly [node: string, ms: number])[];
+export type NodeTimes = readonly (readonly [node: string, ms: number])[];
 /** `errorRatio` is the fraction of calls to the node that fail until then. */
 type Detections = readonly (readonly [node: string, ms: number, errorRatio: number])[];
 
@@ -285,13 +285,13 @@ export function failoverTimes(
 }
 
 /**
- * Returns how long routers keep using each node's failed instances, unless their retries hide nearly every error.
- * @param running The instance counts before the failure, for the nodes that autoscale.
+ * Returns how long routers keep using each node's newly failed instances, unless their retries hide nearly every error.
+ * @param autoscaled the failures of the nodes whose count at that time differs from the design's
  */
 export function detectionTimes(
+  before: PreparedAnalysis,
   variant: Variant,
-  left: ReadonlyMap<string, number>,
-  running?: ReadonlyMap<string, number>,
+  autoscaled: readonly { readonly node: string; readonly count: number; readonly running: number }[] = [],
 ): Detections {
   const { resolved, model, state } = variant.compiled;
   const found = new Map<string, Detections[number]>();
@@ -299,13 +299,15 @@ export function detectionTimes(
     const { edge, retries, proxy } = call;
     const { source, target, edge: record } = resolved.edges[edge] ?? {};
     const id = target?.node.id ?? "";
-    if (!source || !target || !record || !left.has(id) || state.failedInstances?.has(id)) continue;
+    const [left, fleet] = [state.instancesLeft.get(id), autoscaled.find(({ node }) => node === id)];
+    if (!source || !target || !record || (left ?? fleet) === undefined) continue;
+    if (state.failedInstances?.has(id) || before.compiled.state.instancesLeft.has(id)) continue;
     // The analytic solver wraps some proxy calls around a plain call on the same edge.
     if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
     const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
     if (ms === 0) continue;
-    const total = running?.get(id) ?? instanceCountOf(target) / (state.instancesLeft.get(id) ?? 1);
-    const lost = 1 - (left.get(id) ?? 1);
+    const total = fleet?.running ?? instanceCountOf(target) / Number(left);
+    const lost = fleet ? fleet.count / total : 1 - Number(left);
     const failed = undetectedErrorRate(variant, call, lost * total, total);
     if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;
     // The solver repeats a call that retries any error, so each attempt gets the root of the error rate.

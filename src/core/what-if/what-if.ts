@@ -71,10 +71,10 @@ const maxZoneAllowances = 16;
 export function* assessOutages(
   analysis: PreparedAnalysis,
   catalog: Catalog,
-  { load, withSpared = false, first = Number.POSITIVE_INFINITY, among, report }: WhatIfOptions,
+  { load, withSpared = false, first = Number.POSITIVE_INFINITY, among = () => true, report }: WhatIfOptions,
 ): Generator<WhatIfProgress, WhatIf, undefined> {
   const allOutages = listOutages(analysis);
-  const all = among === undefined ? allOutages : allOutages.filter(among);
+  const all = allOutages.filter(among);
   yield { done: 0, total: Math.min(all.length, first) };
   const budget = sharedBudget();
   const ownSteps = stepsForModel(analysis.prepared);
@@ -82,21 +82,19 @@ export function* assessOutages(
   const { resolved } = analysis.compiled;
   const { singlePoints } = baselineReport.outages;
   const managedServices = singlePoints.filter((id) => isProviderRun(resolved, id));
+  const empty = {
+    load,
+    consequences: [],
+    singlePoints,
+    managedServices,
+    spared: [],
+    lostBefore: [],
+    solved: 0,
+    leftOut: 0,
+  };
   // Without latency percentiles for the healthy design, there's nothing to compare with, so skip all outages.
-  const isComparable =
-    baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined) !== true;
-  if (!isComparable)
-    return {
-      load,
-      consequences: [],
-      singlePoints,
-      managedServices,
-      spared: [],
-      lostBefore: [],
-      solved: 0,
-      leftOut: 0,
-      overBudget: all.length,
-    };
+  if (baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined))
+    return { ...empty, overBudget: all.length };
   const baseline = computeBaseline(analysis, catalog, load, baselineReport);
   const outages = selectBusiestOutages(baseline, all, first);
   const targetIds = new Set(outages.map(({ target }) => target));
@@ -114,10 +112,9 @@ export function* assessOutages(
   const spared: RemovalResult[] = [];
   let overBudget = 0;
   const soFar = (): WhatIf => ({
-    load,
+    ...empty,
     consequences: outages.flatMap((outage) => found.get(outage) ?? []),
     singlePoints: unique([...singlePoints, ...stalls]),
-    managedServices,
     spared,
     lostBefore: journeysDownAtBaseline(baseline),
     solved: outageCache.solved,

@@ -121,18 +121,17 @@ function isHarmful({ journeys, verdict }: Consequence): boolean {
 }
 
 function withFootprint({ analysis }: Baseline, event: FailureEvent, consequence: Consequence): ToleratedFailure {
-  const { nodes, outgoing, nodeById } = analysis.compiled.resolved;
-  const failed = targetedNodes(analysis, event.effects).flatMap((index) => [
-    ...nodes.slice(index, index + 1),
-    ...(outgoing[index] ?? []).filter(({ mode }) => mode === "replication").map(({ target }) => target),
-  ]);
+  const { model, resolved } = analysis.compiled;
+  const failed = targetedNodes(analysis, event.effects);
+  const replicas = resolved.edges.filter(({ mode, source }) => mode === "replication" && failed.includes(source.index));
   const { moreLoaded, fallbacks, saturated } = consequence;
   const affected = [...affectedByEffects(analysis, event.effects).nodes.keys()];
   return {
     ...event,
-    reach: new Set(affected.filter((id) => nodeById.get(id)?.kind.isContainer !== true)),
+    reach: new Set(affected.filter((id) => resolved.nodeById.get(id)?.kind.isContainer !== true)),
     stressed: new Set([
-      ...failed.map(({ node }) => node.id),
+      ...model.nodeIds.filter((_, index) => failed.includes(index)),
+      ...replicas.map(({ target }) => target.node.id),
       ...[...moreLoaded, ...fallbacks, ...saturated].map(({ node }) => node),
     ]),
   };

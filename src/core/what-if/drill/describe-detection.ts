@@ -69,18 +69,12 @@ function describeAlert({ consequence, design, report, name }: OutageFacts): stri
   for (const { id, missedTargets } of journeys)
     for (const { percentile, ms } of missedTargets)
       return `Alert if the p${percentile} latency of ${journeyName(design, id)} exceeds ${formatDurationMs(ms)}.`;
-  if (backlogs.length > 0) {
-    const rates = backlogs.map(
-      ({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond, "messages")} for ${nodeName(design, node)}`,
-    );
-    return `Alert on backlog growth: ${joinWithAnd(rates)}.`;
-  }
-  if (fallbacks.length > 0) {
-    const rates = fallbacks.map(
-      ({ node, callsPerSecond }) => `${formatRateOf(callsPerSecond)} more to ${nodeName(design, node)}`,
-    );
-    return `Alert on fallback traffic: ${joinWithAnd(rates)}.`;
-  }
+  const growth = backlogs.map(
+    ({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond, "messages")} for ${nodeName(design, node)}`,
+  );
+  if (growth.length > 0) return `Alert on backlog growth: ${joinWithAnd(growth)}.`;
+  // The Respond step gives the rates.
+  if (fallbacks.length > 0) return `Alert on fallback traffic to ${listNodes(design, fallbacks)}.`;
   const skipped = listNodes(design, [...goneWithout, ...dropped]);
   if (skipped) return `No requests fail, so alert on failed calls to ${skipped}.`;
   const mostLoaded = mostLoadedOf(consequence);
