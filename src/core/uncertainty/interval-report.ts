@@ -77,7 +77,7 @@ export function intervalReport(solved: SolvedState, count = 200): IntervalReport
       drawn: results.map(({ sample }) => valueIn(samples, input, sample)),
     };
   });
-  const figures = (results.length === 0 ? [] : metrics).map(({ figure }, index) => {
+  const summaries = (results.length === 0 ? [] : metrics).map(({ figure }, index) => {
     const metricIn = (result: typeof base): number => result?.values[index] ?? Number.NaN;
     const [values, likely] = [results.map(metricIn), finiteOrNull(metricIn(base))];
     const influences = alone.map(({ step, outcomes, drawn }, assumption): Influence => {
@@ -114,7 +114,7 @@ export function intervalReport(solved: SolvedState, count = 200): IntervalReport
       likely,
       high,
     })),
-    figures,
+    figures: summaries,
     breaksFirst: [...groupBy(results, ({ bottleneck }) => bottleneck)]
       .flatMap(([node, { length }]) => (node === undefined ? [] : { node, share: length / results.length }))
       .sort((a, b) => b.share - a.share || (a.node < b.node ? -1 : 1)),
@@ -151,15 +151,15 @@ function trackedMetrics({ analysis: { compiled, loadIndependent } }: SolvedState
     { figure: { of: "design", figure: "maxLoad" }, read: ({ analysis }) => analysis.breaksFirst[0]?.load ?? Infinity },
     ...compiled.model.journeyIds.flatMap((id) =>
       (["p99", "mean", "completedPerSecond", "availability"] as const).map(
-        (figure): TrackedMetric => ({
-          figure: { of: "journey", id, figure },
+        (name): TrackedMetric => ({
+          figure: { of: "journey", id, figure: name },
           read(variant) {
-            if (figure === "availability") return availabilityOf(variant, id);
+            if (name === "availability") return availabilityOf(variant, id);
             const { distribution, completedPerSecond } = resultOf(variant, id);
-            if (figure === "completedPerSecond") return completedPerSecond;
+            if (name === "completedPerSecond") return completedPerSecond;
             return distribution === null
               ? Infinity
-              : figure === "mean"
+              : name === "mean"
                 ? distribution.meanMs
                 : quantile(distribution, 0.99);
           },

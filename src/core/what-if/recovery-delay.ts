@@ -134,7 +134,7 @@ function accumulatesRetries(edge: ResolvedEdge): boolean {
 interface Flows {
   /** Probabilities of call outcomes, ignoring async calls. */
   readonly conditions: OutcomeProbabilities;
-  /** The traffic with a fixed request rate. A fixed number of users wait for responses, so their requests don't accumulate. */
+  /** Only traffic with a fixed request rate, because a fixed number of users builds no backlog. */
   readonly synchronous: Traffic;
   /** Traffic at peak load if every retryable attempt times out. */
   readonly retried: Traffic;
