@@ -64,7 +64,8 @@ function CapacityPlan() {
   const [canceledSettings, setCanceledSettings] = useState<typeof settings | null>(null);
   const isCanceled = canceledSettings === settings;
   const { instancesLoad: load, headroom, mayReduce } = settings;
-  const plan = useBackgroundAnalysis({ type: "plan", load, headroom, mayReduce }, !isCanceled) ?? null;
+  const query = { type: "plan", load, headroom, mayReduce } as const;
+  const plan = useBackgroundAnalysis(query, !isCanceled) ?? null;
   const changes = plan === null ? [] : changesToApply(plan);
 
   function apply(): void {
@@ -84,7 +85,10 @@ function CapacityPlan() {
         status={plan !== null ? "ready" : isCanceled ? "canceled" : failure === null ? "running" : "failed"}
         text={plan !== null ? describePlan(plan) : isCanceled ? "Canceled." : (failure ?? "Testing instance counts…")}
         onCancel={() => setCanceledSettings(settings)}
-        onRestart={() => changePlanSettings(session, {})}
+        onRestart={() => {
+          setCanceledSettings(null);
+          session.startBackgroundAnalysis(query);
+        }}
       />
       {plan === null ? null : <BlockView blocks={capacityBlocks(session.store.getState().design, plan)} />}
       {changes.length === 0 || isReadOnly ? null : (
