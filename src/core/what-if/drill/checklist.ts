@@ -1,8 +1,7 @@
 import { type ChecklistQuestion, checklistQuestions } from "#src/core/design/failure-answers.ts";
 import type { WhatIf } from "../what-if.ts";
-import { type DrillContext, outageFacts } from "./outage-facts.ts";
-
 import { answerers, type ChecklistAnswer } from "./checklist-answers.ts";
+import { type DrillContext, outageFacts } from "./outage-facts.ts";
 
 export interface ChecklistItem {
   readonly question: ChecklistQuestion;

@@ -10,7 +10,7 @@ import { describeFailure } from "./describe-failure.ts";
 import { describeImpact } from "./describe-impact.ts";
 import { describeRecovery } from "./describe-recovery.ts";
 import { describeResponse } from "./describe-response.ts";
-import { listCallers, type DrillContext, extentOf, type OutageFacts, outageFacts } from "./outage-facts.ts";
+import { type DrillContext, extentOf, listCallers, type OutageFacts, outageFacts } from "./outage-facts.ts";
 
 /** A six-step incident walkthrough for one outage, computed from the design's metrics. */
 export interface Drill {

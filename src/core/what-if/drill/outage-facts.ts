@@ -1,19 +1,19 @@
-import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
-import { kindOfNode } from "#src/core/design/queries.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatShortList } from "../format-what-if.ts";
 import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import type { ComponentKind, Failover, ReliabilitySpec } from "#src/core/component-api/kind.ts";
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatShortList } from "../format-what-if.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 
