@@ -52,20 +52,20 @@ export function soleFailureRates(
         }
         return merged;
       };
-      const part =
+      const subdesign =
         resolved.nodes.length > maxWholeNodes
           ? journeyGroupsOf(analysis).subdesignThrough(own.map(({ index }) => index))
           : usual.design;
       const scenario = {
         ...usual,
-        design: { ...part, nodes: merge(part.nodes, design.nodes) },
+        design: { ...subdesign, nodes: merge(subdesign.nodes, design.nodes) },
         down: new Set([...usual.down, ...ownIds.filter((key) => down.has(key))]),
         instancesLeft: merge(usual.instancesLeft, instancesLeft),
         failedInstances: merge(usual.failedInstances, failedInstances),
         zoneLosses: merge(usual.zoneLosses, zoneLosses),
       };
       const elsewhere = sumBy(model.journeyIds, (journey, index) =>
-        part.journeys.has(journey) ? 0 : failuresOf(required(usualJourneys()[index], "journey")),
+        subdesign.journeys.has(journey) ? 0 : failuresOf(required(usualJourneys()[index], "journey")),
       );
       return elsewhere + failedPerSecondOf(evaluateVariant({ design: scenario.design, catalog, scenario }, {}, load));
     });
