@@ -88,14 +88,14 @@ function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): 
     ...journeys.flatMap((journey) => {
       const { id, intervals, latencyMs } = journey;
       const name = journeyName(design, id);
-      const row = (figure: MetricNameOf<"journey">, measured: Measured): Measurement => ({
+      const row = (stat: MetricNameOf<"journey">, measured: Measured): Measurement => ({
         name,
-        metric: { of: "journey", id, figure },
+        metric: { of: "journey", id, figure: stat },
         measured,
       });
       return [
-        ...rates.map((figure) => row(figure, { value: journey[figure], halfWidth95: intervals[figure] })),
-        ...latencyStats.map((figure) => row(figure, latencyMs[figure])),
+        ...rates.map((stat) => row(stat, { value: journey[stat], halfWidth95: intervals[stat] })),
+        ...latencyStats.map((stat) => row(stat, latencyMs[stat])),
       ];
     }),
     ...nodes

@@ -2,7 +2,7 @@ import { appendTo } from "./collections.ts";
 import { roundToDigits } from "./numbers.ts";
 
 /** Rows that differ only in the component they describe. `row` is the first one in report order. */
-export interface SimilarRowGroup<Row> {
+interface SimilarRowGroup<Row> {
   readonly row: Row;
   readonly all: readonly Row[];
 }

@@ -1,4 +1,3 @@
-import type { ReactNode } from "react";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -8,11 +7,10 @@ interface ComponentLabelProps {
   /** A node ID from the report. A database's replicas get the database's tile. */
   readonly id: string;
   readonly name: string;
-  readonly caption?: ReactNode;
 }
 
 /** A component's tile and name, truncated to one line. */
-export function ComponentLabel({ id, name, caption }: ComponentLabelProps) {
+export function ComponentLabel({ id, name }: ComponentLabelProps) {
   const node = useSession((state) => state.design.nodes.get(ownerId(id)));
   return (
     <span className={styles["label"]}>
@@ -21,7 +19,6 @@ export function ComponentLabel({ id, name, caption }: ComponentLabelProps) {
         <bdi className={styles["name"]} title={name} translate="no">
           {name}
         </bdi>
-        {caption === undefined ? null : <span className={styles["caption"]}> {caption}</span>}
       </span>
     </span>
   );

@@ -22,7 +22,6 @@ interface TableProps<Row> {
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
-  readonly initialSort?: Sort;
   /** Shows only this many rows, after sorting. */
   readonly maxRows?: number;
   readonly selectedKey?: string | null;
@@ -59,17 +58,8 @@ function HeaderCell<Row>({
 }
 
 /** A compact table. With `onSelect`, the user can select a row by clicking it, or with the arrow keys and Enter. */
-export function Table<Row>({
-  caption,
-  columns,
-  rows,
-  rowKey,
-  initialSort,
-  maxRows,
-  selectedKey = null,
-  onSelect,
-}: TableProps<Row>) {
-  const [sort, setSort] = useState<Sort | null>(initialSort ?? null);
+export function Table<Row>({ caption, columns, rows, rowKey, maxRows, selectedKey = null, onSelect }: TableProps<Row>) {
+  const [sort, setSort] = useState<Sort | null>(null);
   const sorted = useMemo(() => {
     const sortValue = columns.find((column) => column.id === sort?.columnId)?.sortValue;
     const all = sort === null || sortValue === undefined ? rows : sortRows(rows, sortValue, sort.direction);

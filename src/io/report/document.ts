@@ -1,5 +1,4 @@
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { metricTitle } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
@@ -73,7 +72,7 @@ export interface RichCell {
   readonly inlineNote?: string;
   /** Draws a bar beside the text, filled to this fraction. */
   readonly meter?: number;
-  /** What `tone` means, for screen readers. */
+  /** The meaning of `tone`, for screen readers. */
   readonly toneLabel?: string | undefined;
   /** The number to sort by. A column that has one is aligned as numbers. */
   readonly value?: number | null;

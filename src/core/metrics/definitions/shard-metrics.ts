@@ -42,5 +42,3 @@ export const shardMetrics = {
     formula: "cost of the primaries, standbys, and replicas / shards",
   },
 } satisfies MetricDefinitions<ShardReport>;
-
-export type ShardMetric = keyof typeof shardMetrics;

@@ -255,7 +255,7 @@ export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string 
     : `Reaches only ${formatMultiple(stop.load)} peak load on the way to ${formatMultiple(load)}, with ${changes}${cost}.${caveat}`;
 }
 
-export interface StopText {
+interface StopText {
   /** "The plan stops at 12×", with the date if the requirements set a growth rate. */
   readonly title: string;
   readonly bottleneck: string;

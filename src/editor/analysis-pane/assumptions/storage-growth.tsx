@@ -86,9 +86,12 @@ function DataSizeChart({ design, growth }: GrowthProps) {
   if (shown === undefined || storageGrowth === null || growth.horizonDays === 0) return null;
   const { row } = shown;
   const name = nodeName(design, row.node);
-  const link = (figure: "bytesPerDay" | "bytesAtHorizon") => (
-    <MetricLink metric={{ of: "growth", id: row.node, figure }} label={`${growthMetrics[figure].title} of ${name}`}>
-      {formatBytes(row[figure])}
+  const link = (metric: "bytesPerDay" | "bytesAtHorizon") => (
+    <MetricLink
+      metric={{ of: "growth", id: row.node, figure: metric }}
+      label={`${growthMetrics[metric].title} of ${name}`}
+    >
+      {formatBytes(row[metric])}
     </MetricLink>
   );
   const days = Array.from({ length: chartSteps + 1 }, (_, index) => (growth.horizonDays * index) / chartSteps);

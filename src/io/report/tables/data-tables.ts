@@ -43,9 +43,9 @@ type Context = Pick<ReportContext, "design" | "report">;
 export function durabilityTables({ design, report }: Context): Blocks {
   const { data } = report;
   if (data.stores.length === 0) return [];
-  const { summary, details } = dataHeadline(design, data);
+  const { summary, details, isWarning } = dataHeadline(design, data);
   return [
-    ...text(strong(`${summary}.`), ...details.map((sentence) => ` ${sentence}`)),
+    ...text(isWarning ? strong(`${summary}.`) : `${summary}.`, ...details.map((sentence) => ` ${sentence}`)),
     ...titledTable(
       "Consistency by read journey",
       data.journeys

@@ -134,11 +134,12 @@ function cutSetTable({ design, report }: Context, journey: JourneyReport | undef
     `Causes of downtime${journey === undefined ? "" : ` of ${journeyName(design, journey.id)}`}`,
     groupSimilarRows(rows, ["index", "nodes", "awaitingCopy"]).map(({ row, all }) => {
       const { cell } = metricCells(cutSetMetrics, row, { of: "cut-set", id: journey?.id ?? null, cutSet: row.index });
-      const others = all.slice(1).map(({ nodes }) => nodeNames(design, nodes).join(" + "));
+      const description = describeCutSet(design, report.nodes, row) || "Down even with no failures";
+      const names = all.map(({ nodes }) => nodeNames(design, nodes).join(" + "));
       return {
         Failure: {
-          text: describeCutSet(design, report.nodes, row) || "Down even with no failures",
-          note: others.length === 0 ? "" : `The same for ${formatNameList(others)}`,
+          text: all.length === 1 ? description : `${formatNameList(names)} (each)`,
+          note: all.length === 1 || description === names[0] ? "" : `For example: ${description}`,
           nodes: all.flatMap(({ nodes }) => nodes),
         },
         "Percent of downtime": cell("shareOfDowntime", { meter: row.shareOfDowntime }),

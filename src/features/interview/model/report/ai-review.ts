@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { withListedCalls } from "#src/core/design/route.ts";
-import { type Blocks, list, table, text } from "#src/io/report/document.ts";
+import { type Blocks, list, table, text, titled } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
@@ -17,7 +17,7 @@ import { answerForTopic, topicTitles } from "../round/topics.ts";
 import { dimensionRubrics } from "../rubric/rubric.ts";
 import { summarizeInterview } from "../rubric/summarize-interview.ts";
 import { answerBlocks, type ReportRequest, scoresSection } from "./interview-report.ts";
-import { apiAndDataModelBlocks, section, summaryBlocks } from "./summary-blocks.ts";
+import { apiAndDataModelBlocks, summaryBlocks } from "./summary-blocks.ts";
 
 const instructions = [
   "Score each rubric dimension from 1 to 4, and quote the candidate as evidence. If there's none, say so.",
@@ -53,20 +53,20 @@ export function writeAiReview(request: Pick<ReportRequest, "recording" | "analys
     markdown([
       ...text(`Review this system design interview as an experienced interviewer. The target level is ${level}.`),
       ...list(instructions),
-      ...section(`Question: ${question.title}`, text(question.asks)),
+      ...titled(2, `Question: ${question.title}`, text(question.asks)),
       ...table(
         ["Topic", "Fact"],
         facts.filter(([, fact]) => fact !== ""),
       ),
       ...text(describeRequirementChanges(round)),
       ...deepDives.flatMap(({ title, prompt, answer }) =>
-        section(`Deep dive: ${title}`, [...text(prompt), ...section("Model answer", list(answer), 3)]),
+        titled(2, `Deep dive: ${title}`, [...text(prompt), ...titled(3, "Model answer", list(answer))]),
       ),
-      ...section("Rubric", table(["Dimension", "1", "2", "3", "4"], rubric)),
+      ...titled(2, "Rubric", table(["Dimension", "1", "2", "3", "4"], rubric)),
     ]),
     fenced("Candidate's diagram", writeTextSyntax(diagram, { isBrief: true })),
     "`->` is a sync call, `~>` is async, `=>` is replication, and each `journey` block is one request's route.\n",
-    fenced("Candidate's answers", markdown([...answers, ...section("Component rationales", list(rationales))])),
+    fenced("Candidate's answers", markdown([...answers, ...titled(2, "Component rationales", list(rationales))])),
     fenced(
       "Computed results and checklists",
       markdown([...summaryBlocks(summary), ...scoresSection(recording, summary)]),

@@ -18,6 +18,7 @@ import {
   strong,
   table,
   text,
+  titled,
 } from "#src/io/report/document.ts";
 import { buildReportDiagram } from "#src/io/report/report-diagram.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
@@ -39,7 +40,7 @@ import { scorersOf } from "../rubric/scorers.ts";
 import { type InterviewSummary, summarizeInterview } from "../rubric/summarize-interview.ts";
 import { stepAnswers } from "../steps/step-answers.ts";
 import type { ReferenceComparison } from "./compare-with-reference.ts";
-import { apiAndDataModelBlocks, formatResult, roleTable, section, summaryBlocks } from "./summary-blocks.ts";
+import { apiAndDataModelBlocks, formatResult, roleTable, summaryBlocks } from "./summary-blocks.ts";
 
 export interface ReportRequest {
   /** The report includes everything in the recording, so the caller must remove private events first. */
@@ -97,13 +98,14 @@ export function buildInterviewReport({
       ...text(analysis.headline),
       ...text(describeRequirementChanges(round)),
       { type: "pictures", items: [render(endMs, "Final design")] },
-      ...section("Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
+      ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
       ...apiAndDataModelBlocks(designAt(endMs), question.answer),
-      ...section("Written answers", answerBlocks(recording, round)),
+      ...titled(2, "Written answers", answerBlocks(recording, round)),
       ...scoresSection(recording, summary),
-      ...section("Notes", notesOf(recording, round, designAt)),
-      ...section("Design history", designHistoryBlocks(round, endMs, render)),
-      ...section(
+      ...titled(2, "Notes", notesOf(recording, round, designAt)),
+      ...titled(2, "Design history", designHistoryBlocks(round, endMs, render)),
+      ...titled(
+        2,
         "Open risks in the final design",
         table(
           ["Severity", "Risk"],
@@ -137,7 +139,7 @@ export function scoresSection(recording: Recording, { areas }: InterviewSummary)
       item.when,
       item.evidence.replaceAll("\n", " "),
     ]);
-    return section(`${title}: ${label}`, table(["Check", "Result", "Source", "Time", "Details"], rows), 3);
+    return titled(3, `${title}: ${label}`, table(["Check", "Result", "Source", "Time", "Details"], rows));
   });
   const personal = scorersOf(recording).flatMap(({ name, scores, submission }) => {
     const rows = dimensions.flatMap((id) => {
@@ -148,9 +150,9 @@ export function scoresSection(recording: Recording, { areas }: InterviewSummary)
       ...table(["Dimension", "Score", `Expected (${recording.level})`, "Comment"], rows),
       ...(submission?.recommendation ? text(strong(`${name} recommends:`), ` ${submission.recommendation}`) : []),
     ];
-    return section(`Scores given by ${name}`, blocks, 3);
+    return titled(3, `Scores given by ${name}`, blocks);
   });
-  return section("Scores", [...checks, ...personal]);
+  return titled(2, "Scores", [...checks, ...personal]);
 }
 
 export function answerBlocks(recording: Recording, round: Round): Blocks {
@@ -167,10 +169,10 @@ export function answerBlocks(recording: Recording, round: Round): Blocks {
   }));
   return [...steps.slice(0, -1), ...deepDives, ...steps.slice(-1)].flatMap(({ title, answers }) => {
     const given = answers.filter((answer) => answer.text.trim() !== "");
-    return section(
+    return titled(
+      3,
       title,
       list(given.map(({ label, text: content }) => [strong(/[?:]$/.test(label) ? label : `${label}:`), ` ${content}`])),
-      3,
     );
   });
 }

@@ -1,16 +1,13 @@
 import type { Design } from "#src/core/design/document.ts";
 import { endpointName, journeyName, nodeNames } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { type Blocks, heading, lead, list, strong, table, text } from "#src/io/report/document.ts";
+import { type Blocks, lead, list, strong, table, text, titled } from "#src/io/report/document.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";
 import type { ModelAnswer } from "../questions/model-answer.ts";
 import { formatAreaBasis } from "../rubric/area-levels.ts";
 import { formatSources } from "../rubric/review-item.ts";
 import { disclaimer, type InterviewSummary, scoringRules } from "../rubric/summarize-interview.ts";
 import type { ReferenceComparison } from "./compare-with-reference.ts";
-
-export const section = (title: string, blocks: Blocks, level: 2 | 3 = 2): Blocks =>
-  blocks.length === 0 ? [] : [heading(level, title), ...blocks];
 
 export const formatResult = (isMet: boolean | null): string =>
   isMet === null ? "Not assessed" : isMet ? "Met" : "Not met";
@@ -24,11 +21,13 @@ export function summaryBlocks({ label, explanation, basis, criteria, areas, next
       ["Area", "Level", "Basis"],
       areas.map((area) => [area.title, area.label, formatAreaBasis(area)]),
     ),
-    ...section(
+    ...titled(
+      2,
       "Next steps",
       list(nextSteps.map(({ change, why, where }) => [strong(change), ` ${why} Where: ${where}.`])),
     ),
-    ...section(
+    ...titled(
+      2,
       "Level criteria",
       table(
         ["Level", "Criterion", "Result", "Checks"],
@@ -73,8 +72,8 @@ export function apiAndDataModelBlocks(design: Design, answer: ModelAnswer | unde
   );
   return [
     ...apiSection({ design }),
-    ...section("Reference API", api),
+    ...titled(2, "Reference API", api),
     ...dataModelSection({ design }),
-    ...section("Reference data model", entities),
+    ...titled(2, "Reference data model", entities),
   ];
 }
