@@ -23,6 +23,30 @@ export function minBy<Item>(items: Iterable<Item>, scoreOf: (item: Item) => numb
   return maxBy(items, (item) => -scoreOf(item));
 }
 
+/** Returns the largest value, or `floor` if that's larger. */
+export function maxOf<Item>(
+  items: readonly Item[],
+  amountOf: (item: Item, index: number) => number,
+  floor = Number.NEGATIVE_INFINITY,
+): number {
+  return items.reduce((max, item, index) => Math.max(max, amountOf(item, index)), floor);
+}
+
+export function idsOf<Id>(items: readonly { readonly id: Id }[]): Id[] {
+  return items.map(({ id }) => id);
+}
+
+export function mapValues<Key, Value, Mapped>(
+  map: ReadonlyMap<Key, Value>,
+  change: (value: Value) => Mapped,
+): Map<Key, Mapped> {
+  return new Map([...map].map(([key, value]) => [key, change(value)]));
+}
+
+export function joinNonEmpty(parts: readonly (string | false | null | undefined)[], separator: string): string {
+  return parts.filter(Boolean).join(separator);
+}
+
 /** Keeps the first occurrence of each item. */
 export function unique<Item>(items: Iterable<Item>): Item[] {
   return [...new Set(items)];
@@ -30,6 +54,11 @@ export function unique<Item>(items: Iterable<Item>): Item[] {
 
 export function sameMembers<Item>(first: ReadonlySet<Item>, second: ReadonlySet<Item>): boolean {
   return first.size === second.size && [...first].every((item) => second.has(item));
+}
+
+/** Compares the values by identity. */
+export function sameEntries<Key, Value>(first: ReadonlyMap<Key, Value>, second: ReadonlyMap<Key, Value>): boolean {
+  return first.size === second.size && [...first].every(([key, value]) => second.get(key) === value);
 }
 
 /** Groups and their members keep the order of `items`. */
@@ -71,8 +100,20 @@ export function runToEnd<Value>(steps: Iterator<unknown, Value, undefined>): Val
   }
 }
 
+/** If several items have the same key, the last one wins. */
+export function keyBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item> {
+  return new Map(items.map((item) => [keyOf(item), item]));
+}
+
+export function findById<Item extends { readonly id: string }>(
+  items: readonly Item[] | undefined,
+  id: string | null | undefined,
+): Item | undefined {
+  return items?.find((item) => item.id === id);
+}
+
 export function indexById<Item extends { readonly id: string }>(items: readonly Item[]): Map<Item["id"], Item> {
-  return new Map(items.map((item) => [item.id, item]));
+  return keyBy(items, ({ id }) => id);
 }
 
 /** Returns a comparator that sorts the lowest score first. */
@@ -88,6 +129,11 @@ export function descending<Item>(scoreOf: (item: Item) => number): (first: Item,
 /** Omits undefined values, so that you can spread the result into an object with optional fields. */
 export function definedFields<const Fields extends object>(fields: Fields): DefinedFields<Fields> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as DefinedFields<Fields>;
+}
+
+/** Returns undefined for an empty object, array, or string. */
+export function nonEmpty<Value extends object | string>(value: Value): Value | undefined {
+  return Object.keys(value).length === 0 ? undefined : value;
 }
 
 type DefinedFields<Fields> = { [Key in keyof Fields]?: Exclude<Fields[Key], undefined> };

@@ -15,3 +15,7 @@ export function fail<Problem>(problem: Problem): { readonly ok: false; readonly 
 export function errorMessageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+export function valueOrNull<Value>(result: Result<Value, unknown>): Value | null {
+  return result.ok ? result.value : null;
+}
