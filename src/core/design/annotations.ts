@@ -1,6 +1,7 @@
 import type { Annotation, ArrowEnd, Design, Position } from "./document.ts";
+import { zeroPoint } from "./geometry/box.ts";
 import { nodeSize } from "./node-sizes.ts";
-import { absolutePosition } from "./queries.ts";
+import { absolutePosition, canvasItem } from "./queries.ts";
 
 /** Lowercase display name of each annotation type. The editor also uses it as the ID prefix of a new annotation. */
 export const annotationLabels = {
@@ -18,7 +19,7 @@ export const attachedItemId = (end: ArrowEnd): string | undefined => ("at" in en
 /** Detaches each arrow end whose target fails `isRetained`, and leaves that end at the target's center. */
 export function detachArrowEnds(design: Design, arrow: Annotation, isRetained: (id: string) => boolean): Annotation {
   if (arrow.ends === undefined || arrow.ends.every((end) => isRetained(attachedItemId(end) ?? arrow.id))) return arrow;
-  const origin = absolutePosition(design, arrow.id) ?? { x: 0, y: 0 };
+  const origin = absolutePosition(design, arrow.id) ?? zeroPoint;
   return {
     ...arrow,
     ends: arrow.ends.map((end) => {
@@ -30,6 +31,6 @@ export function detachArrowEnds(design: Design, arrow: Annotation, isRetained: (
 
 function centerOf(design: Design, id: string, origin: Position): Position {
   const { x, y } = absolutePosition(design, id) ?? origin;
-  const { width, height } = (design.nodes.get(id) ?? design.annotations.get(id))?.size ?? nodeSize;
+  const { width, height } = canvasItem(design, id)?.size ?? nodeSize;
   return { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
 }

@@ -1,9 +1,14 @@
-import { groupBy, indexById } from "#src/core/util/collections.ts";
+import { groupBy, indexById, minBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
+import { omit } from "./commands/command-result.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
-import type { Design, DesignNode, Position } from "./document.ts";
+import type { Design, Position } from "./document.ts";
+import { edgesAmong } from "./fragment.ts";
 import type { Box } from "./geometry/box.ts";
+import { overlaps, zeroPoint } from "./geometry/box.ts";
 import { collapsedViewOf } from "./geometry/collapsed-view.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
+import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { shownSize } from "./layout/shown-size.ts";
 import { withAnnotationMoves, withMarksPinned } from "./layout-annotations.ts";
@@ -19,7 +24,7 @@ type LayOut = (subgraph: Design) => Promise<Placement>;
 export async function computeAutoLayout(
   design: Design,
   selected: ReadonlySet<string>,
-  isContainer: (kind: string) => boolean,
+  isContainer: IsContainer,
   layOut: LayOut,
 ): Promise<Placement | null> {
   const pinned = withMarksPinned(design, isContainer);
@@ -30,7 +35,7 @@ export async function computeAutoLayout(
 async function layOutNodes(
   design: Design,
   selected: ReadonlySet<string>,
-  isContainer: (kind: string) => boolean,
+  isContainer: IsContainer,
   layOut: LayOut,
 ): Promise<Placement | null> {
   let current = design;
@@ -67,19 +72,16 @@ const clearance = 24;
  * Prepares to lay out sibling nodes. Preserves the top-left corner. The other siblings and unpinned
  * notes stay fixed, and the result shifts as a block to avoid them.
  */
-function prepareLayout(design: Design, roots: readonly string[], isContainer: (kind: string) => boolean): LayoutTask {
+function prepareLayout(design: Design, roots: readonly string[], isContainer: IsContainer): LayoutTask {
   const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
   const boxes = new Map([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
   const parent = design.nodes.get(roots[0] ?? "")?.parent;
   const included = new Set([...roots, ...roots.flatMap((id) => descendantsOf(design, id))]);
   const isRoot = new Set(roots);
-  const nodes = [...design.nodes.values()].flatMap((node): readonly DesignNode[] => {
-    if (!included.has(node.id)) return [];
-    if (!isRoot.has(node.id)) return [node];
-    const { parent: _, ...root } = node;
-    return [root];
-  });
-  const edges = [...design.edges.values()].filter(({ source, target }) => included.has(source) && included.has(target));
+  const nodes = [...design.nodes.values()]
+    .filter(({ id }) => included.has(id))
+    .map((node) => (isRoot.has(node.id) ? omit(node, "parent") : node));
+  const edges = edgesAmong(design, included);
   const pinned = [...design.annotations.values()].filter(({ pinnedTo }) => included.has(pinnedTo ?? ""));
   const before = boundingBoxOf(roots.flatMap((id) => boxes.get(id) ?? []));
   const fixedBoxes = [
@@ -105,7 +107,7 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
         // A container grows only right and down.
         parent === undefined ? [1, -1] : [1],
       );
-      const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? { x: 0, y: 0 };
+      const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? zeroPoint;
       const finalPositions = new Map(positions);
       for (const id of roots) {
         const at = positions.get(id);
@@ -121,11 +123,7 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
  * Returns the outermost nodes to lay out: the selection, the members of one selected container, or else all
  * nodes. Locked nodes stay fixed.
  */
-function rootsOf(
-  design: Design,
-  selected: ReadonlySet<string>,
-  isContainer: (kind: string) => boolean,
-): readonly string[] {
+function rootsOf(design: Design, selected: ReadonlySet<string>, isContainer: IsContainer): readonly string[] {
   const shown = collapsedViewOf(design).design.nodes;
   const chosen = [...selected].filter(
     (id) => shown.has(id) && !ancestorsOf(design, id).some((ancestor) => selected.has(ancestor)),
@@ -150,8 +148,10 @@ function findClearShift(boxes: readonly Box[], fixedBoxes: readonly Box[], signs
       return axis === "x" ? { x: distance * sign, y: 0 } : { x: 0, y: distance * sign };
     }),
   );
-  const length = ({ x, y }: Position) => Math.abs(x + y);
-  return shifts.reduce((shortest, shift) => (length(shift) < length(shortest) ? shift : shortest));
+  return required(
+    minBy(shifts, ({ x, y }) => Math.abs(x + y)),
+    "a shift",
+  );
 }
 
 function distanceToClear(boxes: readonly Box[], fixedBoxes: readonly Box[], axis: "x" | "y", sign: 1 | -1): number {
@@ -176,10 +176,7 @@ function distanceToClear(boxes: readonly Box[], fixedBoxes: readonly Box[], axis
 
 function findCollision(boxes: readonly Box[], fixedBoxes: readonly Box[]): readonly [Box, Box] | null {
   for (const box of boxes) {
-    const other = fixedBoxes.find(
-      ({ x, y, width, height }) =>
-        box.x < x + width && x < box.x + box.width && box.y < y + height && y < box.y + box.height,
-    );
+    const other = fixedBoxes.find((fixed) => overlaps(box, fixed));
     if (other !== undefined) return [box, other];
   }
   return null;

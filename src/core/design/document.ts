@@ -349,16 +349,28 @@ export interface Design {
   readonly images: Table<DesignImage>;
 }
 
-export type TableName =
-  | "journeys"
-  | "nodes"
-  | "edges"
-  | "annotations"
-  | "scenarios"
-  | "decisions"
-  | "entities"
-  | "endpoints"
-  | "images";
+export const tableNames = [
+  "journeys",
+  "nodes",
+  "edges",
+  "annotations",
+  "scenarios",
+  "decisions",
+  "entities",
+  "endpoints",
+  "images",
+] as const;
+export type TableName = (typeof tableNames)[number];
+
+/** These tables share one set of IDs. */
+export const canvasTables: readonly TableName[] = ["nodes", "edges", "annotations"];
+
+export type RecordOf<Name extends TableName> = Design[Name] extends Table<infer Item> ? Item : never;
+
+/** Returns an object with one value for each table, in file order. */
+export function forEachTable<Value>(valueOfTable: (name: TableName) => Value): Record<TableName, Value> {
+  return Object.fromEntries(tableNames.map((name) => [name, valueOfTable(name)])) as Record<TableName, Value>;
+}
 
 /** The reason that a command or file was rejected. `path` is a JSON path such as `$.nodes[2].settings.hitRatio`. */
 export interface Problem {

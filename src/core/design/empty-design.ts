@@ -1,4 +1,5 @@
 import type { Design } from "./document.ts";
+import { forEachTable } from "./document.ts";
 
 export const defaultDesignName = "Untitled design";
 
@@ -6,14 +7,6 @@ export function emptyDesign(name: string = defaultDesignName): Design {
   return {
     name,
     requirements: {},
-    journeys: new Map(),
-    nodes: new Map(),
-    edges: new Map(),
-    annotations: new Map(),
-    scenarios: new Map(),
-    decisions: new Map(),
-    entities: new Map(),
-    endpoints: new Map(),
-    images: new Map(),
+    ...forEachTable(() => new Map()),
   };
 }

@@ -1,6 +1,8 @@
 import * as v from "valibot";
+import { idsOf } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { attachedItemId, detachArrowEnds } from "./annotations.ts";
+import { reparentItem } from "./commands/reparent-item.ts";
 import { currentVersion, tableSchemas } from "./design-schema.ts";
 import type {
   Annotation,
@@ -27,7 +29,7 @@ import { WarningList } from "./file/warning-list.ts";
 import { isPlainRecord } from "./json-value.ts";
 import type { KindDirectory } from "./kind-directory.ts";
 import { limits } from "./limits.ts";
-import { absolutePosition, anchorIdOf, descendantsOf } from "./queries.ts";
+import { anchorIdOf, descendantsOf } from "./queries.ts";
 import { type Route, routeSchema } from "./route.ts";
 import { idSchema, listOf, nonNegative, recordOf } from "./schema-builders.ts";
 
@@ -85,13 +87,7 @@ export function copyFragment(design: Design, ids: Iterable<string>): Fragment {
   const outermost = <Item extends DesignNode | Annotation>(item: Item): Item => {
     const anchorId = anchorIdOf(item);
     if (anchorId !== undefined && selected.has(anchorId)) return item;
-    const position = absolutePosition(design, item.id);
-    const root: Item & { parent?: string; pinnedTo?: string; position?: { x: number; y: number } } = { ...item };
-    delete root.parent;
-    delete root.pinnedTo;
-    delete root.position;
-    if (position !== null) root.position = position;
-    return root;
+    return reparentItem(design, item, null);
   };
   const annotations = [...design.annotations.values()].filter((item) => selected.has(item.id));
   const usedImageIds = new Set(annotations.map(({ image }) => image));
@@ -124,9 +120,9 @@ export function recordsOwnedBy(
 
 /** Adds the journeys and scenario effects that depend on the fragment's items. */
 export function withDependents(design: Design, fragment: Fragment): Fragment {
-  const copied = new Set([...fragment.nodes, ...fragment.edges].map((item) => item.id));
+  const copied = new Set(idsOf([...fragment.nodes, ...fragment.edges]));
   const journeys = [...design.journeys.values()].filter(({ source }) => copied.has(source));
-  const journeyIds = new Set(journeys.map((journey) => journey.id));
+  const journeyIds = new Set(idsOf(journeys));
   const journeyEdges = [...design.edges.values()].flatMap((edge) => {
     const settings = settingsByJourney.flatMap((name) => {
       const amounts = edge.settings?.[name];

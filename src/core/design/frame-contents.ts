@@ -1,9 +1,8 @@
 import { unique } from "#src/core/util/collections.ts";
 import type { Design, Position } from "./document.ts";
-import { type Box, centerOf, containsPoint, overlaps } from "./geometry/box.ts";
+import { areaOf, type Box, centerOf, containsPoint, overlaps } from "./geometry/box.ts";
 import { sceneOf } from "./geometry/scene.ts";
-
-type IsContainer = (kind: string) => boolean;
+import type { IsContainer } from "./kind-directory.ts";
 
 /** Returns the absolute bounds of every node and annotation. */
 export function itemBoxesOf(design: Design, isContainer: IsContainer): ReadonlyMap<string, Box> {
@@ -24,7 +23,7 @@ export function itemsInFrame(design: Design, boxes: ReadonlyMap<string, Box>, fr
   if (area === undefined || design.annotations.get(frame)?.type !== "frame") return [];
   return [...boxes].flatMap(([id, box]) => {
     const isInside = containsPoint(area, centerOf(box));
-    const isSmaller = box.width * box.height < area.width * area.height;
+    const isSmaller = areaOf(box) < areaOf(area);
     return isInside && isSmaller && design.annotations.get(id)?.pinnedTo === undefined ? [id] : [];
   });
 }
@@ -48,7 +47,7 @@ export function offsetForFrames(frames: readonly Box[], existing: readonly Box[]
       const moved = { ...frame, x: frame.x + x, y: frame.y + y };
       const covered = existing.find(
         // A larger item, such as the enclosing group, can't become the frame's content.
-        (box) => overlaps(moved, box) && box.width * box.height <= frame.width * frame.height,
+        (box) => overlaps(moved, box) && areaOf(box) <= areaOf(frame),
       );
       if (covered !== undefined) return covered.x + covered.width - moved.x;
     }

@@ -1,3 +1,4 @@
+import { sum } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
@@ -8,9 +9,7 @@ function imageBytes({ data }: Pick<DesignImage, "data">): number {
 }
 
 export function totalImageBytes(images: Iterable<DesignImage>): number {
-  let sum = 0;
-  for (const image of images) sum += imageBytes(image);
-  return sum;
+  return sum([...images].map(imageBytes));
 }
 
 /** Formats a size such as "300 kB" or "1.4 MB", rounding up. */

@@ -86,3 +86,8 @@ export function scanValue(root: unknown, maxValues: number = limits.values): Sca
   }
   return null;
 }
+
+/** Ignores inherited properties, such as `constructor`, because the key can come from a file. */
+export function ownField<Value>(fields: Readonly<Record<string, Value>>, key: string): Value | undefined {
+  return Object.hasOwn(fields, key) ? fields[key] : undefined;
+}

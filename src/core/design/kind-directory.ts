@@ -28,3 +28,5 @@ export interface KindDirectory {
   /** Returns all kinds in palette order. */
   allKinds(): readonly string[];
 }
+
+export type IsContainer = KindDirectory["isContainer"];

@@ -1,13 +1,13 @@
 import { ascending } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Annotation, Design, Position } from "./document.ts";
 import { itemBoxesOf, itemsInFrame } from "./frame-contents.ts";
-import { type Box, overlaps } from "./geometry/box.ts";
+import { type Box, offsetBetween, overlaps } from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
-import { absolutePosition } from "./queries.ts";
-
-type IsContainer = (kind: string) => boolean;
+import { absolutePosition, positionIn } from "./queries.ts";
 
 /** A stroke or text this close to a component marks it, in canvas units. */
 const markDistance = 16;
@@ -30,7 +30,7 @@ export function withMarksPinned(design: Design, isContainer: IsContainer): Desig
     const [box, at] = [boxes.get(mark.id), absolutePosition(design, mark.id)];
     const [only, ...others] = components.filter(({ area }) => box !== undefined && overlaps(box, area));
     if (only === undefined || others.length > 0 || at === null) continue;
-    annotations.set(mark.id, { ...mark, pinnedTo: only.id, position: { x: at.x - only.box.x, y: at.y - only.box.y } });
+    annotations.set(mark.id, { ...mark, pinnedTo: only.id, position: offsetBetween(only.box, at) });
   }
   return { ...design, annotations };
 }
@@ -49,9 +49,8 @@ export function withAnnotationMoves(
   const moved = moveNodes(pinned, placement);
   if (!moved.ok || design.annotations.size === 0) return placement;
   const [positions, sizes] = [new Map(placement.positions), new Map(placement.sizes)];
-  const setPosition = ({ id, parent }: Annotation, { x, y }: Position): void => {
-    const origin = (parent === undefined ? null : absolutePosition(moved.value, parent)) ?? { x: 0, y: 0 };
-    positions.set(id, { x: x - origin.x, y: y - origin.y });
+  const setPosition = ({ id, parent }: Annotation, position: Position): void => {
+    positions.set(id, positionIn(moved.value, parent, position));
   };
   for (const mark of design.annotations.values()) {
     const at = pinned.annotations.get(mark.id) === mark ? null : absolutePosition(moved.value, mark.id);
@@ -66,7 +65,7 @@ export function withAnnotationMoves(
     .sort(ascending(areaOf));
   for (const frame of frames) {
     const contents = itemsInFrame(design, before, frame.id);
-    if (contents.every((id) => isSameBox(before.get(id), after.get(id)))) continue;
+    if (contents.every((id) => sameJson(before.get(id), after.get(id)))) continue;
     const bounds = boundingBoxOf(contents.flatMap((id) => after.get(id) ?? []));
     const box = padded(bounds, framePadding.side, framePadding.top);
     after.set(frame.id, box);
@@ -78,8 +77,4 @@ export function withAnnotationMoves(
 
 function padded({ x, y, width, height }: Box, side: number, top: number): Box {
   return { x: x - side, y: y - top, width: width + 2 * side, height: height + side + top };
-}
-
-function isSameBox(first: Box | undefined, second: Box | undefined): boolean {
-  return (["x", "y", "width", "height"] as const).every((key) => first?.[key] === second?.[key]);
 }

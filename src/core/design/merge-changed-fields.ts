@@ -1,6 +1,6 @@
 import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { isPlainRecord } from "./json-value.ts";
+import { isPlainRecord, ownField } from "./json-value.ts";
 import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -76,8 +76,6 @@ function mergeFields(
   }
   return Object.fromEntries(result);
 }
-
-const ownField = (fields: Fields, key: string): unknown => (Object.hasOwn(fields, key) ? fields[key] : undefined);
 
 function nestedFields(fields: Fields, key: string): Fields {
   const value = ownField(fields, key);

@@ -1,6 +1,6 @@
 import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
-import { type Box, expandBox, overlaps, type Size } from "./geometry/box.ts";
+import { type Box, boxAround, expandBox, overlaps, type Size, zeroPoint } from "./geometry/box.ts";
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import { nodeSize, rowGap } from "./node-sizes.ts";
@@ -14,7 +14,7 @@ export interface LevelLink {
   readonly label: string;
 }
 
-interface Unplaced extends Pick<Box, "width" | "height"> {
+interface Unplaced extends Size {
   readonly id: string;
 }
 
@@ -36,7 +36,6 @@ export const gridGap = { columns: 100, rows: rowGap } as const;
 const rowHeight = nodeSize.height + rowGap;
 /** Minimum distance from other nodes and from edge labels. */
 const clearance = { ofParts: 12, ofWords: 4 } as const;
-const origin: Position = { x: 0, y: 0 };
 
 /**
  * Width to reserve to the right of a node for the nodes that it calls. It's less than a full column, because they can
@@ -82,7 +81,8 @@ export function placeInLevel({ boxes, newNodes, links, corner, viewport }: Level
     );
     const reservedWidth = hasUnplacedCallee ? calleeReserve : 0;
     const context = { boxes: obstacles, segments, bounds, reservedWidth, viewport, nodeCount: all.size };
-    const box = all.size === 0 ? { ...(corner ?? origin), ...sizeOf(next.node) } : findBestCell(next, context, isFree);
+    const box =
+      all.size === 0 ? { ...(corner ?? zeroPoint), ...sizeOf(next.node) } : findBestCell(next, context, isFree);
     all.set(next.node.id, box);
     placed.set(next.node.id, box);
   }
@@ -159,7 +159,7 @@ function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, 
   return best?.cell ?? { x, y: y + height + gridGap.rows, ...size };
 }
 
-function sizeOf({ width, height }: Unplaced): Pick<Box, "width" | "height"> {
+function sizeOf({ width, height }: Unplaced): Size {
   return { width, height };
 }
 
@@ -175,13 +175,13 @@ function labelBoxes(
   return labeledLinks.flatMap(({ source, target, shape }) => {
     const [from, to] = [all.get(source), all.get(target)];
     if (shape === undefined || from === undefined || to === undefined) return [];
-    const { width, height } = shape;
+
     const isRight = to.x >= from.x + from.width;
     const isHorizontal = isRight || from.x >= to.x + to.width;
     const gapMiddle = isRight ? (from.x + from.width + to.x) / 2 : (to.x + to.width + from.x) / 2;
     const middle = isHorizontal
       ? { x: gapMiddle, y: to.y + to.height / 2 }
       : { x: to.x + to.width / 2, y: (from.y + from.height / 2 + to.y + to.height / 2) / 2 };
-    return [{ x: middle.x - width / 2, y: middle.y - height / 2, width, height }];
+    return [boxAround(middle, shape)];
   });
 }

@@ -1,8 +1,10 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, maxOf } from "#src/core/util/collections.ts";
 import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box, Size } from "./geometry/box.ts";
+import { translate, zeroPoint } from "./geometry/box.ts";
+import type { IsContainer } from "./kind-directory.ts";
 import { gridLayout, type Placement } from "./layout/grid-layout.ts";
-import { type IsContainer, originIn, shownSize, sizeAround } from "./layout/shown-size.ts";
+import { originIn, shownSize, sizeAround } from "./layout/shown-size.ts";
 import { emptyContainerSize, rowGap } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
@@ -60,10 +62,7 @@ export function placeMissing(design: Design, isContainer: IsContainer = () => fa
       const block = gridLayout(subtreesOf(design, roots), { isContainer });
       for (const [id, position] of block.positions) positions.set(id, position);
       for (const [id, size] of block.sizes) sizes.set(id, size);
-      for (const root of roots) {
-        const { x = 0, y = 0 } = block.positions.get(root.id) ?? {};
-        setPosition(root, { x: corner.x + x, y: corner.y + y });
-      }
+      for (const root of roots) setPosition(root, translate(corner, block.positions.get(root.id) ?? zeroPoint));
     }
     if (level !== null) sizes.set(level.id, sizeAround(level, [...boxes.values()], level.size ?? emptyContainerSize));
   }
@@ -72,5 +71,5 @@ export function placeMissing(design: Design, isContainer: IsContainer = () => fa
 
 function cornerBelow(boxes: readonly Box[], container: DesignNode | null): Position {
   if (boxes.length === 0) return originIn(container);
-  return { x: Math.min(...boxes.map(({ x }) => x)), y: Math.max(...boxes.map(({ y, height }) => y + height)) + rowGap };
+  return { x: Math.min(...boxes.map(({ x }) => x)), y: maxOf(boxes, ({ y, height }) => y + height) + rowGap };
 }

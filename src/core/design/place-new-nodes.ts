@@ -1,14 +1,18 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, maxOf } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
 import { annotationSize } from "./geometry/annotation-text.ts";
 import type { Box, Size } from "./geometry/box.ts";
+import { offsetBetween, translate, zeroPoint } from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import type { IsContainer } from "./kind-directory.ts";
 import { gridLayout, type Placement } from "./layout/grid-layout.ts";
-import { type IsContainer, shownSize, sizeAround } from "./layout/shown-size.ts";
+import { shownSize, sizeAround } from "./layout/shown-size.ts";
 import { containerPadding, emptyContainerSize } from "./node-sizes.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { subtreesOf } from "./place-missing.ts";
 import { defaultViewport } from "./placement-cost.ts";
+import { ancestorsOf } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
 export interface PlacementArea {
@@ -19,7 +23,7 @@ export interface PlacementArea {
 }
 
 export interface PlaceNewOptions extends PlacementArea {
-  readonly isContainer: (kind: string) => boolean;
+  readonly isContainer: IsContainer;
   readonly isAsync: (edge: DesignEdge) => boolean;
 }
 
@@ -44,7 +48,7 @@ export function growContainers(design: Design, moved: Iterable<string>, isContai
 class NodePlacer {
   private readonly positions = new Map<string, Position>();
   private readonly sizes = new Map<string, Size>();
-  private readonly childrenByParent = new Map<string | null, DesignNode[]>();
+  private readonly childrenByParent: ReadonlyMap<string | null, readonly DesignNode[]>;
   private readonly design: Design;
   private readonly added: ReadonlySet<string>;
   private readonly options: PlaceNewOptions;
@@ -53,10 +57,7 @@ class NodePlacer {
     this.design = design;
     this.added = added;
     this.options = options;
-    for (const node of design.nodes.values()) {
-      const parentId = node.parent ?? null;
-      appendTo(this.childrenByParent, parentId, node);
-    }
+    this.childrenByParent = groupBy(design.nodes.values(), ({ parent = null }) => parent);
   }
 
   placeAround(ids: Iterable<string>): Placement {
@@ -78,13 +79,7 @@ class NodePlacer {
 
   /** Returns a node's ancestors, innermost first, followed by null for the top level. */
   private parentChainOf(id: string): readonly (string | null)[] {
-    const chain = new Set<string | null>();
-    let parentId = this.design.nodes.get(id)?.parent;
-    while (parentId !== undefined && !chain.has(parentId)) {
-      chain.add(parentId);
-      parentId = this.design.nodes.get(parentId)?.parent;
-    }
-    return [...chain, null];
+    return [...ancestorsOf(this.design, id), null];
   }
 
   /**
@@ -118,8 +113,8 @@ class NodePlacer {
     const pinned = this.obstacleAnnotations().filter(({ pinnedTo }) => pinnedTo === node.id);
     const notes = pinned.map((item) => ({ ...item.position, ...annotationSize(item) }));
     return {
-      width: Math.max(width, ...notes.map((note) => note.x + note.width)),
-      height: Math.max(height, ...notes.map((note) => note.y + note.height)),
+      width: maxOf(notes, (note) => note.x + note.width, width),
+      height: maxOf(notes, (note) => note.y + note.height, height),
     };
   }
 
@@ -162,7 +157,7 @@ class NodePlacer {
             corner,
             viewport,
           });
-    const shift = isEmptyLevel ? this.shiftOf(boundingBoxOf([...placed.values()]), corner) : { x: 0, y: 0 };
+    const shift = isEmptyLevel ? this.shiftOf(boundingBoxOf([...placed.values()]), corner) : zeroPoint;
     for (const [id, box] of placed) {
       const at = { ...box, x: Math.round(box.x + shift.x), y: Math.round(box.y + shift.y) };
       boxes.set(id, at);
@@ -186,8 +181,8 @@ class NodePlacer {
    * canvas.
    */
   private shiftOf(all: Box, corner: Position | null): Position {
-    if (corner !== null) return { x: corner.x - all.x, y: corner.y - all.y };
-    const { x, y } = this.options.center ?? { x: 0, y: 0 };
+    if (corner !== null) return offsetBetween(all, corner);
+    const { x, y } = this.options.center ?? zeroPoint;
     return { x: x - all.x - all.width / 2, y: y - all.y - all.height / 2 };
   }
 
@@ -196,8 +191,7 @@ class NodePlacer {
     const node = this.design.nodes.get(parentId);
     if (node === undefined) return;
     const size = sizeAround(node, boxes, node.size ?? emptyContainerSize);
-    const isSame = node.size?.width === size.width && node.size.height === size.height;
-    if (!isSame) this.sizes.set(parentId, size);
+    if (!sameJson(node.size, size)) this.sizes.set(parentId, size);
   }
 
   /** Lays out the new nodes and their descendants as one block, one row below the existing content. */
@@ -211,12 +205,10 @@ class NodePlacer {
     for (const [id, position] of positions) this.positions.set(id, position);
     for (const [id, size] of sizes) this.sizes.set(id, size);
     const before = boundingBoxOf([...boxes.values()]);
-    const start =
-      boxes.size === 0 ? (corner ?? { x: 0, y: 0 }) : { x: before.x, y: before.y + before.height + blockGap };
+    const start = boxes.size === 0 ? (corner ?? zeroPoint) : { x: before.x, y: before.y + before.height + blockGap };
     return new Map(
       newNodes.map((node): [string, Box] => {
-        const { x, y } = positions.get(node.id) ?? { x: 0, y: 0 };
-        return [node.id, { x: x + start.x, y: y + start.y, ...this.sizeOf(node) }];
+        return [node.id, { ...translate(positions.get(node.id) ?? zeroPoint, start), ...this.sizeOf(node) }];
       }),
     );
   }

@@ -1,6 +1,6 @@
 import type { Position } from "./document.ts";
 import type { Size } from "./geometry/box.ts";
-import { type Box, centerOf, overlaps } from "./geometry/box.ts";
+import { type Box, boxBetween, centerOf, overlaps, segmentsAlong } from "./geometry/box.ts";
 import { facingSides } from "./geometry/edge-ports.ts";
 
 /** An existing node that is connected to the node being placed. */
@@ -91,25 +91,17 @@ export function approximateRoute(source: Box, target: Box): readonly Box[] {
         { x: end.x, y: turn },
         { x: end.x, y: other },
       ];
-  return points.slice(1).map((to, index) => {
-    const before = points[index] ?? to;
-    return {
-      x: Math.min(before.x, to.x),
-      y: Math.min(before.y, to.y),
-      width: Math.abs(to.x - before.x),
-      height: Math.abs(to.y - before.y),
-    };
-  });
+  return segmentsAlong(points).map((segment) => boxBetween(...segment));
 }
 
 const sideCoordinate = (start: number, length: number, isFar: boolean) => (isFar ? start + length : start);
 
 /** Returns the diagram size as a multiple of the viewport size, or 1 if the diagram fits. */
-function viewportRatio(viewport: Size, { width, height }: Pick<Box, "width" | "height">): number {
+function viewportRatio(viewport: Size, { width, height }: Size): number {
   return Math.max(1, width / viewport.width, height / viewport.height);
 }
 
-function union(one: Box, other: Box, reservedWidth: number): Pick<Box, "width" | "height"> {
+function union(one: Box, other: Box, reservedWidth: number): Size {
   return {
     width: Math.max(one.x + one.width, other.x + other.width + reservedWidth) - Math.min(one.x, other.x),
     height: Math.max(one.y + one.height, other.y + other.height) - Math.min(one.y, other.y),

@@ -1,38 +1,17 @@
-import { appendTo } from "#src/core/util/collections.ts";
-import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
+import { groupBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position } from "./document.ts";
+import { offsetBetween, zeroPoint } from "./geometry/box.ts";
 
 /** Returns a container's direct children in file order. Pass null for the top level. */
 export function childrenOf(design: Design, container: string | null): DesignNode[] {
-  const children: DesignNode[] = [];
-  for (const node of design.nodes.values()) {
-    if ((node.parent ?? null) === container) children.push(node);
-  }
-  return children;
+  return [...design.nodes.values()].filter(({ parent = null }) => parent === container);
 }
 
 /** Returns the IDs of a container's descendants in breadth-first order. */
 export function descendantsOf(design: Design, container: string): string[] {
-  const byParent = new Map<string, string[]>();
-  for (const node of design.nodes.values()) {
-    if (node.parent === undefined) continue;
-    appendTo(byParent, node.parent, node.id);
-  }
-  const found: string[] = [];
-  const seen = new Set([container]);
-  let level = [container];
-  while (level.length > 0) {
-    const next: string[] = [];
-    for (const parent of level) {
-      for (const child of byParent.get(parent) ?? []) {
-        if (seen.has(child)) continue;
-        seen.add(child);
-        next.push(child);
-      }
-    }
-    found.push(...next);
-    level = next;
-  }
-  return found;
+  const byParent = groupBy(design.nodes.values(), ({ parent }) => parent);
+  return [...reachableFrom([container], (parent) => byParent.get(parent)?.map(({ id }) => id))].slice(1);
 }
 
 /** Returns the IDs of a node's ancestors, innermost first. */
@@ -54,6 +33,10 @@ export function edgesFrom(design: Design, source: string): DesignEdge[] {
 /** Returns a node's outgoing edges in file order, excluding `drawnOnly` edges. */
 export function callsFrom(design: Design, source: string): DesignEdge[] {
   return edgesFrom(design, source).filter(({ drawnOnly }) => drawnOnly !== true);
+}
+
+export function journeysFrom(design: Pick<Design, "journeys">, source: string): Journey[] {
+  return [...design.journeys.values()].filter((journey) => journey.source === source);
 }
 
 /** Returns a node's incoming edges in file order. */
@@ -91,10 +74,7 @@ export function absolutePosition(design: Design, id: string): Position | null {
 }
 
 export function needsLayout(design: Design): boolean {
-  for (const node of design.nodes.values()) {
-    if (node.position === undefined) return true;
-  }
-  return false;
+  return [...design.nodes.values()].some(({ position }) => position === undefined);
 }
 
 /**
@@ -109,8 +89,8 @@ export function endpointsInLayoutOrder({
   return drawnOnly === true ? [target, source] : [source, target];
 }
 
-export function isLocked({ nodes, annotations }: Design, id: string): boolean {
-  return (nodes.get(id) ?? annotations.get(id))?.locked === true;
+export function isLocked(design: Design, id: string): boolean {
+  return canvasItem(design, id)?.locked === true;
 }
 
 /** Returns the IDs of the items that the user can't delete: locked items, and the groups that contain them. */
@@ -140,4 +120,28 @@ export function kindOfNode<Kind>(
 /** Whether a task scheduler starts the journey, so that no user waits for it. */
 export function isScheduledJourney({ nodes, journeys }: Design, id: string): boolean {
   return nodes.get(journeys.get(id)?.source ?? "")?.kind === "task-scheduler";
+}
+
+/** Returns the node or annotation with the ID. */
+export function canvasItem({ nodes, annotations }: Design, id: string): DesignNode | Annotation | undefined {
+  return nodes.get(id) ?? annotations.get(id);
+}
+
+/** Returns the IDs of the nodes that an item moves with: its anchor, and then the anchor's ancestors. */
+export function anchorChainOf(design: Design, id: string): string[] {
+  const anchorId = anchorIdOf(canvasItem(design, id) ?? {});
+  return anchorId === undefined ? [] : [anchorId, ...ancestorsOf(design, anchorId)];
+}
+
+/** Converts an absolute position to one that's relative to a container. */
+export function positionIn(design: Design, parent: string | undefined, position: Position): Position {
+  return offsetBetween(absolutePosition(design, parent ?? "") ?? zeroPoint, position);
+}
+
+/** Returns the IDs of the nodes that call a node or that it calls. */
+export function connectedNodeIds(design: Design, id: string): ReadonlySet<string> {
+  return new Set([
+    ...edgesFrom(design, id).map(({ target }) => target),
+    ...edgesTo(design, id).map(({ source }) => source),
+  ]);
 }

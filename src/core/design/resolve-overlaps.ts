@@ -1,3 +1,4 @@
+import type { Size } from "./geometry/box.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
 
 /** Gap between a displaced box and the box that displaced it. */
@@ -6,7 +7,7 @@ const gap = 28;
 interface GrownContainer {
   readonly id: string;
   /** The container's size before it grew. */
-  readonly size?: Pick<Box, "width" | "height">;
+  readonly size?: Size;
 }
 
 /**
@@ -39,6 +40,6 @@ export function resolveOverlaps(
   return moved;
 }
 
-function withSize(box: Box | undefined, size: Pick<Box, "width" | "height"> | undefined): Box | null {
+function withSize(box: Box | undefined, size: Size | undefined): Box | null {
   return box === undefined || size === undefined ? null : { ...box, ...size };
 }

@@ -1,5 +1,7 @@
 import * as v from "valibot";
 import { definedFields } from "#src/core/util/collections.ts";
+import type { Result } from "#src/core/util/result.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
 import type { SettingRange } from "./document.ts";
 import { idRule, isValidId } from "./ids.ts";
 import { cloneJsonRecord, isPlainRecord, type JsonValueError } from "./json-value.ts";
@@ -14,9 +16,11 @@ import { limits } from "./limits.ts";
  * An object schema that outputs only known keys, in the order of `entries`. A missing key uses the message from its own
  * schema. `checkShape` reports unknown keys.
  */
+const anyObject = v.custom<Record<string, unknown>>(isPlainRecord, "an object");
+
 export function recordOf<Entries extends v.ObjectEntries>(entries: Entries) {
   return v.pipe(
-    v.custom<Record<string, unknown>>(isPlainRecord, "an object"),
+    anyObject,
     v.object(entries, (issue) => {
       const missing = entries[issue.expected.slice(1, -1)];
       const firstIssue = missing === undefined ? undefined : v.safeParse(missing, undefined).issues?.[0];
@@ -116,7 +120,7 @@ export const longText = textUpTo(limits.textFieldLength);
  * own values.
  */
 export const freeSettings = v.pipe(
-  v.custom<Record<string, unknown>>(isPlainRecord, "an object"),
+  anyObject,
   v.rawTransform(({ dataset, addIssue, NEVER }) => {
     const errors: JsonValueError[] = [];
     const settings = cloneJsonRecord(dataset.value, [], errors);
@@ -129,24 +133,12 @@ export const freeSettings = v.pipe(
 );
 
 /** A schema for a map from IDs to nonnegative numbers. It rebuilds the object to prevent prototype pollution. */
-export const numbersById = v.pipe(
-  v.custom<Record<string, unknown>>(isPlainRecord, "an object"),
-  v.rawTransform(({ dataset, addIssue, NEVER }) => {
-    const entries: [string, number][] = [];
-    let isValid = true;
-    for (const [key, value] of Object.entries(dataset.value)) {
-      if (isValidId(key) && typeof value === "number" && isWithin(value, { least: 0 })) entries.push([key, value + 0]);
-      else {
-        isValid = false;
-        const [first, ...rest] = pathItems(dataset.value, [key]);
-        if (first === undefined) continue;
-        const message = isValidId(key) ? "a number of at least 0" : `a key with ${idRule}`;
-        addIssue({ message, path: [first, ...rest] });
-      }
-    }
-    return isValid ? Object.fromEntries(entries) : NEVER;
-  }),
-);
+export const numbersById = objectOf((value, key) => {
+  if (!isValidId(key)) return fail(`a key with ${idRule}`);
+  return typeof value === "number" && isWithin(value, { least: 0 })
+    ? succeed(value + 0)
+    : fail("a number of at least 0");
+});
 
 const maxGuesses = 200;
 
@@ -177,22 +169,25 @@ export const settingRange = v.pipe(
 );
 
 /** A schema for ranges by setting name. It rebuilds the object to prevent prototype pollution. */
-export const rangesByName = v.pipe(
-  v.custom<Record<string, unknown>>(isPlainRecord, "an object"),
-  v.rawTransform(({ dataset, addIssue, NEVER }) => {
-    const entries: [string, SettingRange][] = [];
-    let isValid = true;
-    for (const [key, value] of Object.entries(dataset.value)) {
-      if (isRange(value)) entries.push([key, [value[0] + 0, value[1] + 0]]);
-      else {
-        isValid = false;
-        const [first, ...rest] = pathItems(dataset.value, [key]);
-        if (first !== undefined) addIssue({ message: rangeRule, path: [first, ...rest] });
-      }
-    }
-    return isValid ? Object.fromEntries(entries) : NEVER;
-  }),
+export const rangesByName = objectOf(
+  (value): Result<SettingRange, string> => (isRange(value) ? succeed([value[0] + 0, value[1] + 0]) : fail(rangeRule)),
 );
+
+/** An object with any keys. `parse` returns a valid value, or the phrase that completes "Expected". */
+function objectOf<Value>(parse: (value: unknown, key: string) => Result<Value, string>) {
+  return v.pipe(
+    anyObject,
+    v.rawTransform(({ dataset: { value: input }, addIssue, NEVER }) => {
+      const entries = Object.entries(input).flatMap(([key, value]) => {
+        const parsed = parse(value, key);
+        if (parsed.ok) return [[key, parsed.value] as const];
+        addIssue({ message: parsed.problem, path: [{ type: "unknown", origin: "value", input, key, value }] });
+        return [];
+      });
+      return entries.length === Object.keys(input).length ? Object.fromEntries(entries) : NEVER;
+    }),
+  );
+}
 
 /** Converts a path to Valibot path items, each of which includes its parent object. */
 function pathItems(root: unknown, path: readonly (string | number)[]): v.IssuePathItem[] {

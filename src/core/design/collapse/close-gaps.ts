@@ -2,15 +2,18 @@ import { ascending, sumBy } from "#src/core/util/collections.ts";
 import type { Design, Position } from "../document.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import { zeroPoint } from "../geometry/box.ts";
+import type { Axis } from "../geometry/box-sides.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { rowGap } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
 import { anchorIdOf } from "../queries.ts";
-import { type Axis, lengthKeys } from "./keep-gaps.ts";
+import { lengthKeys } from "./keep-gaps.ts";
 
 type Interval = readonly [start: number, end: number];
 
 /** Removes the rows and columns that only the `vacated` boxes used. Items keep their order and alignment. */
-export function closeGaps(design: Design, vacated: readonly Box[], isContainer: (kind: string) => boolean): Design {
+export function closeGaps(design: Design, vacated: readonly Box[], isContainer: IsContainer): Design {
   const boxes = itemBoxesOf(design, isContainer);
   const canShrink = (id: string): boolean => {
     const node = design.nodes.get(id);
@@ -28,7 +31,7 @@ export function closeGaps(design: Design, vacated: readonly Box[], isContainer: 
   const shiftOf = (at: Position | undefined): Position => ({ x: at ? shiftX(at.x) : 0, y: at ? shiftY(at.y) : 0 });
   const [positions, sizes] = [new Map<string, Position>(), new Map<string, Size>()];
   for (const item of [...design.nodes.values(), ...design.annotations.values()]) {
-    const { id, position = { x: 0, y: 0 } } = item;
+    const { id, position = zeroPoint } = item;
     const box = boxes.get(id);
     if (box === undefined) continue;
     const [own, anchor] = [shiftOf(box), shiftOf(boxes.get(anchorIdOf(item) ?? ""))];

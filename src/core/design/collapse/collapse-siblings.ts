@@ -1,14 +1,14 @@
-import { definedFields, indexById, minBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, idsOf, indexById, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { omit, put } from "../commands/command-result.ts";
 import { addNode } from "../commands/node-commands.ts";
 import type { Command, Design, DesignNode, Position } from "../document.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
-import { manhattanDistance, type Size } from "../geometry/box.ts";
+import { manhattanDistance, type Size, zeroPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import { nextId } from "../ids.ts";
-import type { KindDirectory } from "../kind-directory.ts";
+import type { IsContainer, KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { uniqueNodeName } from "../names.ts";
 import { columnGap, containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
@@ -43,7 +43,7 @@ export const collapseSiblings: Command<CollapseSiblingsArgs> = (design, { sets, 
     const added = addNode(current, { node: { ...group, collapsed: true }, kinds });
     if (!added.ok) return added;
     const placed = needsLayout(current) ? added.value : placeGroup(current, group, members, isContainer);
-    const ids = new Set(members.map((member) => member.id));
+    const ids = new Set(idsOf(members));
     const nodes = [...placed.nodes.values()].map((node) => (ids.has(node.id) ? { ...node, parent: id } : node));
     const edges = [...placed.edges.values()].map((edge) =>
       edge.route !== undefined && (ids.has(edge.source) || ids.has(edge.target)) ? omit(edge, "route") : edge,
@@ -54,13 +54,8 @@ export const collapseSiblings: Command<CollapseSiblingsArgs> = (design, { sets, 
 };
 
 /** Puts the card where the most central member was, and closes the space that the others leave. */
-function placeGroup(
-  design: Design,
-  group: DesignNode,
-  members: SiblingSet,
-  isContainer: (kind: string) => boolean,
-): Design {
-  const positionOf = (node: DesignNode | undefined): Position => node?.position ?? { x: 0, y: 0 };
+function placeGroup(design: Design, group: DesignNode, members: SiblingSet, isContainer: IsContainer): Design {
+  const positionOf = (node: DesignNode | undefined): Position => node?.position ?? zeroPoint;
   const central = minBy(members, (one) =>
     sumBy(members, (other) => manhattanDistance(positionOf(one), positionOf(other))),
   );

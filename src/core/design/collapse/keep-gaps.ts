@@ -1,7 +1,6 @@
 import { ascending } from "#src/core/util/collections.ts";
 import type { Box } from "../geometry/box.ts";
-
-export type Axis = "x" | "y";
+import type { Axis } from "../geometry/box-sides.ts";
 
 /** An item's extent on one axis: `before` and `after` are the distances from its center to its edges. */
 export interface Span {

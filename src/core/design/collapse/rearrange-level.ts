@@ -1,7 +1,9 @@
 import { ascending } from "#src/core/util/collections.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import { centerOf } from "../geometry/box.ts";
+import type { Axis } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
-import { type Axis, type AxisItem, keepGaps, lengthKeys, spanOf } from "./keep-gaps.ts";
+import { type AxisItem, keepGaps, lengthKeys, spanOf } from "./keep-gaps.ts";
 
 /** An item directly inside a group or at the top level. */
 export interface LevelItem {
@@ -95,7 +97,7 @@ function borderAt(axis: Axis, center: number, side: 0 | 1): AxisItem {
 
 /** Returns the distance from an area to the center of a box, which is 0 if it's inside. */
 function distanceTo(area: Box, box: Box): number {
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const { x, y } = centerOf(box);
   return Math.hypot(
     Math.max(area.x - x, 0, x - area.x - area.width),
     Math.max(area.y - y, 0, y - area.y - area.height),

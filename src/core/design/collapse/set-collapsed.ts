@@ -1,15 +1,15 @@
-import { addTo, descending } from "#src/core/util/collections.ts";
+import { addTo, descending, idsOf } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import { zeroPoint } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
 import { minCardMembers } from "./find-siblings.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
-
-type IsContainer = (kind: string) => boolean;
 
 /**
  * Maps an arrangement to those that collapsing or expanding led to or from. With it, groups return to exactly where
@@ -97,7 +97,7 @@ function boxOf(annotation: Annotation): Box {
 
 function levelItemOf(annotation: Annotation): readonly LevelItem[] {
   const { id, type, ends } = annotation;
-  const freeEnd = ends === undefined ? { x: 0, y: 0 } : ends.find((end) => "x" in end);
+  const freeEnd = ends === undefined ? zeroPoint : ends.find((end) => "x" in end);
   // An arrow that's attached at both ends follows them, and an annotation without a position isn't drawn.
   if (freeEnd === undefined || (ends === undefined && annotation.position === undefined)) return [];
   const { x, y, width, height } = boxOf(annotation);
@@ -121,7 +121,7 @@ const round = (value: number): number => Math.round(value * 1e4) / 1e4 + 0;
 
 function moved<Item extends DesignNode | Annotation>(item: Item, from: Box, to: Box): Item {
   if (round(to.x - from.x) === 0 && round(to.y - from.y) === 0) return item;
-  const { x, y } = item.position ?? { x: 0, y: 0 };
+  const { x, y } = item.position ?? zeroPoint;
   return { ...item, position: { x: round(x + to.x - from.x), y: round(y + to.y - from.y) } };
 }
 
@@ -134,7 +134,7 @@ function recall(
 ): Arrangement {
   const keyOf = ({ boxes, size }: Arrangement): string =>
     [
-      ...items.map(({ id }) => id),
+      ...idsOf(items),
       ...[...boxes.flatMap(({ x, y, width, height }) => [x, y, width, height]), size?.width, size?.height].map(
         (value) => round(value ?? 0).toFixed(2),
       ),
@@ -156,7 +156,7 @@ const maxOpenComponents = 40;
 const maxMemberFraction = 2 / 3;
 
 /** Collapses the outermost groups of a large design, so that it opens as a readable overview. */
-export function collapseLargeDesign(design: Design, isContainer: (kind: string) => boolean): Design {
+export function collapseLargeDesign(design: Design, isContainer: IsContainer): Design {
   const components = [...design.nodes.values()].filter(({ kind }) => !isContainer(kind));
   if (components.length <= maxOpenComponents) return design;
   const counts = new Map<string, number>();

@@ -1,3 +1,4 @@
+import { mapValues } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Guesses, Journey, Table } from "../document.ts";
 import { type Guessable, singleRateRule } from "../guesses.ts";
@@ -20,7 +21,7 @@ export function hasOptedOutRecords({ nodes, edges, journeys }: Design): boolean 
 }
 
 function optIn<Item extends Guessable>(table: Table<Item>, guessesOf: (item: Item) => Guesses): Table<Item> {
-  return new Map([...table].map(([id, item]) => [id, item.guessed ? item : { ...item, guessed: guessesOf(item) }]));
+  return mapValues(table, (item) => (item.guessed ? item : { ...item, guessed: guessesOf(item) }));
 }
 
 /** Returns true if the journey is its source's only one and has a rate but no name or operation. */

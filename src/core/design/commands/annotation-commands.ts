@@ -1,48 +1,25 @@
 import { succeed } from "#src/core/util/result.ts";
-import { annotationSchema, imageSchema } from "../design-schema.ts";
+import { imageSchema } from "../design-schema.ts";
 import type { Annotation, Command, DesignImage } from "../document.ts";
-import { checkAnnotation } from "../file/check-annotations.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { readImageHeader } from "../image-header.ts";
 import { checkImageLimits, mergeImages } from "../images.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { limits } from "../limits.ts";
-import {
-  applyIfValid,
-  checkContainer,
-  checkNewRecord,
-  checkRecord,
-  put,
-  recordPath,
-  reject,
-  rejectUnknownId,
-} from "./command-result.ts";
+import { applyIfValid, reject, rejectUnknownId } from "./command-result.ts";
+import { addRecord, updateRecord } from "./edit-record.ts";
+import { annotationCheck } from "./record-checks.ts";
 
-export const addAnnotation: Command<{ readonly annotation: Annotation; readonly kinds: KindDirectory }> = (
-  design,
-  { annotation, kinds },
-) => {
-  const errors = new ValidationErrorList();
-  const checked = checkNewRecord(design, "annotations", annotationSchema, annotation, limits.annotations, errors);
-  const path = recordPath(design, "annotations", "");
-  checkContainer(design, annotation.parent, kinds, [...path, "parent"], errors);
-  checkAnnotation({ path, fields: { ...annotation } }, design.nodes, design.annotations, errors);
-  return applyIfValid(errors, () => ({ ...design, annotations: put(design.annotations, checked ?? annotation) }));
-};
+interface AnnotationArgs {
+  readonly annotation: Annotation;
+  readonly kinds: KindDirectory;
+}
 
-export const updateAnnotation: Command<{ readonly annotation: Annotation; readonly kinds: KindDirectory }> = (
-  design,
-  { annotation, kinds },
-) => {
-  if (!design.annotations.has(annotation.id)) return rejectUnknownId("annotations", annotation.id);
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "annotations", annotation.id);
-  const checked = checkRecord(annotationSchema, annotation, path, errors);
-  checkContainer(design, annotation.parent, kinds, [...path, "parent"], errors);
-  checkAnnotation({ path, fields: { ...annotation } }, design.nodes, design.annotations, errors);
-  return applyIfValid(errors, () => ({ ...design, annotations: put(design.annotations, checked ?? annotation) }));
-};
+export const addAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) =>
+  addRecord(design, "annotations", annotation, annotationCheck(design, kinds));
+
+export const updateAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) =>
+  updateRecord(design, "annotations", annotation.id, () => annotation, annotationCheck(design, kinds));
 
 export interface AddImageArgs {
   readonly image: DesignImage;

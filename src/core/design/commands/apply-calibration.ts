@@ -1,3 +1,4 @@
+import { groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import type { Command, Design, JsonValue } from "../document.ts";
 import { checkMeasurements } from "../file/check-measurements.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
@@ -12,14 +13,15 @@ import {
   withCurrentCalibration,
 } from "../measurements.ts";
 import {
+  applyEach,
   applyIfValid,
   type CommandResult,
   checkRecord,
-  omit,
-  put,
   recordPath,
   rejectUnknownId,
+  withField,
 } from "./command-result.ts";
+import { withRecord } from "./edit-record.ts";
 import { setSettings } from "./setting-commands.ts";
 
 export interface FittedSetting {
@@ -41,13 +43,13 @@ export interface CalibrationArgs {
 
 /** Stores a component's or journey's measurements, and sets and labels the settings that were fitted to them. */
 export const applyCalibration: Command<CalibrationArgs> = (design, { target, measurements, changes, kinds }) => {
-  let result = setMeasurements(design, target, measurements);
-  for (const id of new Set(changes.map(({ node }) => node))) {
-    if (!result.ok) break;
-    const own = changes.filter(({ node }) => node === id);
-    result = setFitted(result.value, id, own, kinds);
-  }
-  return result;
+  const measured = setMeasurements(design, target, measurements);
+  if (!measured.ok) return measured;
+  return applyEach(
+    measured.value,
+    groupBy(changes, ({ node }) => node),
+    (changed, [id, own]) => setFitted(changed, id, own, kinds),
+  );
 };
 
 function setMeasurements(design: Design, { type, id }: MeasurementTarget, list: readonly Measurement[]): CommandResult {
@@ -57,15 +59,11 @@ function setMeasurements(design: Design, { type, id }: MeasurementTarget, list: 
   const schema = type === "component" ? nodeMeasurementsSchema : journeyMeasurementsSchema;
   const measurements = checkRecord<readonly Measurement[]>(schema, list, [...path, "measurements"], errors) ?? [];
   checkMeasurements(measurements, path, errors);
-  const field = measurements.length > 0 && { measurements };
-  const [node, journey] = [design.nodes.get(id), design.journeys.get(id)];
-  if (type === "component" && node !== undefined) {
-    const nodes = put(design.nodes, { ...omit(node, "measurements"), ...field });
-    return applyIfValid(errors, () => ({ ...design, nodes }));
-  }
-  if (type === "component" || journey === undefined) return rejectUnknownId(table, id);
-  const journeys = put(design.journeys, { ...omit(journey, "measurements"), ...field });
-  return applyIfValid(errors, () => ({ ...design, journeys }));
+  const record = design[table].get(id);
+  if (record === undefined) return rejectUnknownId(table, id);
+  return applyIfValid(errors, () =>
+    withRecord(design, table, withField(record, "measurements", nonEmpty(measurements))),
+  );
 }
 
 function setFitted(design: Design, id: string, changes: readonly FittedSetting[], kinds: KindDirectory): CommandResult {
@@ -85,5 +83,5 @@ function setFitted(design: Design, id: string, changes: readonly FittedSetting[]
     calibrated: merge(node.calibrated, withStatus("calibrated")),
     estimated: merge(node.estimated, withStatus("estimated")),
   });
-  return setSettings({ ...design, nodes: put(design.nodes, labeled) }, { id, settings, kinds });
+  return setSettings(withRecord(design, "nodes", labeled), { id, settings, kinds });
 }

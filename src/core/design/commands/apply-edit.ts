@@ -6,6 +6,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
+import { applyEach } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
 import { addNode } from "./node-commands.ts";
 import { reconnectEdge } from "./rewire-commands.ts";
@@ -46,26 +47,19 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
       ),
     ),
   ];
-  let changed = design;
-  for (const step of steps) {
-    const outcome = step(changed);
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
+  const stepped = applyEach(design, steps, (changed, step) => step(changed));
+  if (!stepped.ok) return stepped;
+  let changed = stepped.value;
   // Every journey uses a fix's new connections. Routes don't list replication or fallbacks.
   for (const { id, source, settings: { mode, condition, calls: count } = {} } of edit.newEdges ?? []) {
     if (mode === "replication" || condition === "fallback") continue;
     const call = { edge: id, ...(typeof count === "number" && count > 0 && { calls: count }) };
     changed = mapListedCalls(changed, ({ caller, calls }) => (caller === source ? [...calls, call] : calls));
   }
-  for (const { journey: journeyId, caller: callerId, calls } of edit.routeCalls ?? []) {
-    // A fix is also tried on subsets of the design, which have only the journeys that it affects.
-    if (!changed.journeys.has(journeyId)) continue;
-    const outcome = setRouteCalls(changed, { journeyId, callerId, calls });
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
-  return succeed(changed);
+  // A fix is also tried on subsets of the design, which have only the journeys that it affects.
+  return applyEach(changed, edit.routeCalls ?? [], (current, { journey: journeyId, caller: callerId, calls }) =>
+    current.journeys.has(journeyId) ? setRouteCalls(current, { journeyId, callerId, calls }) : succeed(current),
+  );
 };
 
 export interface ApplyInstancePlanArgs {
@@ -74,12 +68,7 @@ export interface ApplyInstancePlanArgs {
 }
 
 /** Sets the instance counts and vendor units of several nodes atomically. */
-export const applyInstancePlan: Command<ApplyInstancePlanArgs> = (design, { changes, kinds }) => {
-  let changed = design;
-  for (const { node, settings } of changes) {
-    const outcome = applyEdit(changed, { edit: { nodeSettings: { [node]: settings } }, kinds });
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
-  return succeed(changed);
-};
+export const applyInstancePlan: Command<ApplyInstancePlanArgs> = (design, { changes, kinds }) =>
+  applyEach(design, changes, (changed, { node, settings }) =>
+    applyEdit(changed, { edit: { nodeSettings: { [node]: settings } }, kinds }),
+  );

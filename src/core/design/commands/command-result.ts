@@ -1,4 +1,5 @@
 import type { GenericSchema } from "valibot";
+import { sameEntries } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Design, Problem, Table, TableName } from "../document.ts";
 import { checkId } from "../file/check-id.ts";
@@ -11,7 +12,6 @@ import {
   type ValidationError,
   type ValidationErrorList,
 } from "../file/validation-error.ts";
-import { isOnCanvas } from "../ids.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 
 export type CommandResult = Result<Design, Problem>;
@@ -67,50 +67,28 @@ export function checkRecord<Item>(
   return null;
 }
 
-/** Validates a new record's schema, the uniqueness of its ID, and the table's size limit. */
-export function checkNewRecord<Item extends { readonly id: string }>(
-  design: Design,
-  table: TableName,
-  schema: GenericSchema<unknown, Item>,
-  item: Item,
-  limit: number,
-  errors: ValidationErrorList,
-): Item | null {
-  const path = recordPath(design, table, "");
-  const checked = checkRecord(schema, item, path, errors);
-  if (checked === null) return null;
-  const isDuplicate = isCanvasTable(table) ? isOnCanvas(design, item.id) : design[table].has(item.id);
-  if (isDuplicate) {
-    const message = `The ID ${quote(item.id)} is already in use.`;
-    errors.add({ code: "duplicate-id", path: [...path, "id"], message, expected: "a unique ID" });
-  }
-  if (design[table].size >= limit) {
-    const message = `The design already has ${limit} records in "${table}".`;
-    errors.add({ code: "too-large", path: [table], message, expected: `at most ${limit}` });
-  }
-  return checked;
-}
-
-function isCanvasTable(table: TableName): boolean {
-  return table === "nodes" || table === "edges" || table === "annotations";
-}
-
 /** Returns a new table with the record appended, or replaced in place if its ID exists. */
 export function put<Item extends { readonly id: string }>(table: Table<Item>, item: Item): Table<Item> {
   return new Map(table).set(item.id, item);
 }
 
 export function without<Item>(table: Table<Item>, ids: ReadonlySet<string>): Table<Item> {
-  const remaining = new Map<string, Item>();
-  for (const [id, item] of table) {
-    if (!ids.has(id)) remaining.set(id, item);
-  }
+  const remaining = new Map([...table].filter(([id]) => !ids.has(id)));
   return remaining.size === table.size ? table : remaining;
 }
 
 export function omit<Item extends object, Key extends keyof Item>(item: Item, key: Key): Omit<Item, Key> {
   const { [key]: _omitted, ...rest } = item;
   return rest;
+}
+
+/** Sets an optional field, or removes it if the value is undefined. */
+export function withField<Item extends object, Key extends keyof Item>(
+  item: Item,
+  key: Key,
+  value: Item[Key] | undefined,
+): Item {
+  return value === undefined ? (omit(item, key) as Item) : { ...item, [key]: value };
 }
 
 export function checkContainer(
@@ -130,4 +108,29 @@ export function checkContainer(
     message: `${quote(parent)} has type ${quote(parentNode.kind)}, which can't contain other components.`,
     expected: "a group ID",
   });
+}
+
+/** Runs a command for each item in order, and stops at the first rejection. */
+export function applyEach<Item>(
+  design: Design,
+  items: Iterable<Item>,
+  command: (design: Design, item: Item) => CommandResult,
+): CommandResult {
+  let changed = design;
+  for (const item of items) {
+    const outcome = command(changed, item);
+    if (!outcome.ok) return outcome;
+    changed = outcome.value;
+  }
+  return succeed(changed);
+}
+
+/** Returns the same table if `change` returns every record unchanged. */
+export function mapRecords<Item>(table: Table<Item>, change: (item: Item, id: string) => Item): Table<Item> {
+  const changed = new Map([...table].map(([id, item]) => [id, change(item, id)]));
+  return sameEntries(table, changed) ? table : changed;
+}
+
+export function nonBlank(text: string): string | undefined {
+  return text.trim() === "" ? undefined : text;
 }

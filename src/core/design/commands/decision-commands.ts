@@ -1,24 +1,11 @@
-import { succeed } from "#src/core/util/result.ts";
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { decisionsByFindingKey, findingKey } from "../accepted-findings.ts";
-import { decisionSchema, nodeSchema } from "../design-schema.ts";
-import type { Command, Decision, DesignNode, FindingRef } from "../document.ts";
+import type { Command, FindingRef } from "../document.ts";
 import type { ChecklistQuestion, FailureAnswers, FailureExtent, FailureStep } from "../failure-answers.ts";
-import { checkShape } from "../file/check-shape.ts";
-import { ValidationErrorList } from "../file/validation-error.ts";
 import { nextId } from "../ids.ts";
 import { limits } from "../limits.ts";
-import { longText } from "../schema-builders.ts";
-import {
-  applyIfValid,
-  checkNewRecord,
-  checkRecord,
-  omit,
-  put,
-  recordPath,
-  reject,
-  rejectUnknownId,
-  without,
-} from "./command-result.ts";
+import { applyEach, nonBlank, recordPath, reject, withField } from "./command-result.ts";
+import { removeRecord, setNodeField, setRecord } from "./edit-record.ts";
 
 interface AcceptFindingArgs {
   readonly finding: FindingRef;
@@ -42,20 +29,11 @@ export const acceptFinding: Command<AcceptFindingArgs> = (design, { finding: { r
       expected: "a reason for accepting the risk",
     });
   }
-  const decision: Decision = { id, title: title.slice(0, limits.labelLength), text, accepts };
-  const errors = new ValidationErrorList();
-  const checked =
-    existing === undefined
-      ? checkNewRecord(design, "decisions", decisionSchema, decision, limits.decisions, errors)
-      : checkRecord(decisionSchema, decision, recordPath(design, "decisions", id), errors);
-  return applyIfValid(errors, () => ({ ...design, decisions: put(design.decisions, checked ?? decision) }));
+  return setRecord(design, "decisions", { id, title: title.slice(0, limits.labelLength), text, accepts });
 };
 
-export const removeDecisions: Command<{ readonly ids: readonly string[] }> = (design, { ids }) => {
-  const unknown = ids.find((id) => !design.decisions.has(id));
-  if (unknown !== undefined) return rejectUnknownId("decisions", unknown);
-  return succeed({ ...design, decisions: without(design.decisions, new Set(ids)) });
-};
+export const removeDecisions: Command<{ readonly ids: readonly string[] }> = (design, { ids }) =>
+  applyEach(design, new Set(ids), (changed, id) => removeRecord(changed, "decisions", id));
 
 /** Identifies a failure response step or a checklist question. */
 export type FailureQuestion =
@@ -66,28 +44,11 @@ export type SetFailureAnswerArgs = FailureQuestion & { readonly id: string; read
 
 /** Saves the user's answer to a failure question. Blank text reverts to the computed answer. */
 export const setFailureAnswer: Command<SetFailureAnswerArgs> = (design, { id, of, question, text }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const { [of]: existing, ...others } = node.failureAnswers ?? {};
-  const answers = new Map(Object.entries(existing ?? {}));
-  if (text.trim() === "") answers.delete(question);
-  else answers.set(question, text);
-  const failureAnswers: FailureAnswers = answers.size === 0 ? others : { ...others, [of]: Object.fromEntries(answers) };
-  const changed: DesignNode =
-    Object.keys(failureAnswers).length === 0 ? omit(node, "failureAnswers") : { ...node, failureAnswers };
-  const errors = new ValidationErrorList();
-  checkRecord(nodeSchema, changed, recordPath(design, "nodes", id), errors);
-  return applyIfValid(errors, () => ({ ...design, nodes: put(design.nodes, changed) }));
+  const before: FailureAnswers = design.nodes.get(id)?.failureAnswers ?? {};
+  const answers = withField<Record<string, string>, string>({ ...before[of] }, question, nonBlank(text));
+  return setNodeField(design, id, "failureAnswers", nonEmpty(withField(before, of, nonEmpty(answers))));
 };
 
 /** Sets the rationale for a node. Blank text clears it. */
-export const setReason: Command<{ readonly id: string; readonly reason: string }> = (design, { id, reason }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const errors = new ValidationErrorList();
-  checkShape(longText, reason, [...recordPath(design, "nodes", id), "reason"], errors);
-  const changed: DesignNode = reason.trim() === "" ? omit(node, "reason") : { ...node, reason };
-  return applyIfValid(errors, () =>
-    node.reason === changed.reason ? design : { ...design, nodes: put(design.nodes, changed) },
-  );
-};
+export const setReason: Command<{ readonly id: string; readonly reason: string }> = (design, { id, reason }) =>
+  setNodeField(design, id, "reason", nonBlank(reason));

@@ -1,37 +1,18 @@
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { edgeSchema } from "../design-schema.ts";
 import type { Command, DesignEdge, DesignNode, JsonValue, PinnedSegment, Table } from "../document.ts";
-import { checkId } from "../file/check-id.ts";
-import { checkEdgeSettings } from "../file/check-references.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { limits } from "../limits.ts";
 import { callsFrom } from "../queries.ts";
 import { label } from "../schema-builders.ts";
-import {
-  applyIfValid,
-  checkNewRecord,
-  checkRecord,
-  omit,
-  put,
-  recordPath,
-  reject,
-  rejectUnknownId,
-} from "./command-result.ts";
+import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId, withField } from "./command-result.ts";
+import { addRecord, updateRecord, withRecord } from "./edit-record.ts";
+import { edgeCheck } from "./record-checks.ts";
 
 /** Appends an edge. By default, it becomes the last call that its source makes. */
-export const addEdge: Command<{ readonly edge: DesignEdge }> = (design, { edge }) => {
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "edges", "");
-  const checked = checkNewRecord(design, "edges", edgeSchema, edge, limits.edges, errors);
-  if (checked !== null) {
-    checkId(checked.source, [...path, "source"], design.nodes, "node", errors);
-    checkId(checked.target, [...path, "target"], design.nodes, "node", errors);
-    checkEdgeSettings({ path, fields: { ...checked } }, design.nodes, design.journeys, errors);
-  }
-  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? edge) }));
-};
+export const addEdge: Command<{ readonly edge: DesignEdge }> = (design, { edge }) =>
+  addRecord(design, "edges", edge, edgeCheck(design));
 
 /** Adds an edge that the user drew. If the target is a read replica, the primary starts routing reads to it. */
 export const connectNodes: Command<{ readonly edge: DesignEdge; readonly kinds: KindDirectory }> = (
@@ -41,7 +22,7 @@ export const connectNodes: Command<{ readonly edge: DesignEdge; readonly kinds: 
   const added = addEdge(design, { edge });
   const changed = added.ok ? configureReplica(design.nodes, edge, kinds) : null;
   if (!added.ok || changed === null) return added;
-  return succeed({ ...added.value, nodes: new Map(added.value.nodes).set(changed.id, changed) });
+  return succeed(withRecord(added.value, "nodes", changed));
 };
 
 const standbyName = /\b(?:stand[- ]?bys?|fail[- ]?over|passive)\b/i;
@@ -81,11 +62,8 @@ export const renameEdge: Command<{ readonly id: string; readonly name: string }>
   if (edge === undefined) return rejectUnknownId("edges", id);
   const errors = new ValidationErrorList();
   checkShape(label, name, [...recordPath(design, "edges", id), "name"], errors);
-  const bare = omit(edge, "literalName");
-  const renamed: DesignEdge = name.trim() === "" ? omit(bare, "name") : { ...bare, name };
-  return applyIfValid(errors, () =>
-    edge.name === renamed.name ? design : { ...design, edges: put(design.edges, renamed) },
-  );
+  const renamed = withField<DesignEdge, "name">(omit(edge, "literalName"), "name", nonBlank(name));
+  return applyIfValid(errors, () => (edge.name === renamed.name ? design : withRecord(design, "edges", renamed)));
 };
 
 export interface ReorderEdgeArgs {
@@ -126,11 +104,5 @@ interface PinSegmentsArgs {
   readonly route: readonly PinnedSegment[];
 }
 
-export const pinSegments: Command<PinSegmentsArgs> = (design, { id, route }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
-  const errors = new ValidationErrorList();
-  const changed = route.length === 0 ? omit(edge, "route") : { ...edge, route };
-  const checked = checkRecord(edgeSchema, changed, recordPath(design, "edges", id), errors);
-  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? changed) }));
-};
+export const pinSegments: Command<PinSegmentsArgs> = (design, { id, route }) =>
+  updateRecord(design, "edges", id, (edge) => withField(edge, "route", nonEmpty(route)));

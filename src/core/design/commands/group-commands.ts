@@ -1,13 +1,16 @@
 import { definedFields } from "#src/core/util/collections.ts";
-import { fail, succeed } from "#src/core/util/result.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "../document.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
+import { itemBoxesOf } from "../frame-contents.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
-import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import { roundPoint } from "../geometry/box.ts";
+import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { nodeSize } from "../node-sizes.ts";
-import { absolutePosition, ancestorsOf, anchorIdOf } from "../queries.ts";
-import { applyIfValid, checkContainer, omit, put, recordPath, reject, rejectUnknownId } from "./command-result.ts";
+import { ancestorsOf, anchorChainOf, canvasItem, positionIn } from "../queries.ts";
+import { applyIfValid, checkContainer, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
+import { withRecord } from "./edit-record.ts";
 import { moveNodes } from "./move-nodes.ts";
 import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
@@ -24,24 +27,19 @@ export interface GroupItemsArgs {
 
 /** Wraps items in a new container, inside their innermost common ancestor. */
 export const groupItems: Command<GroupItemsArgs> = (design, { ids, container, kinds }) => {
-  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
-  const boxes = new Map([
-    ...nodeBoxes,
-    ...containers.map(({ id, box }) => [id, box] as const),
-    ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
-  ]);
+  const boxes = itemBoxesOf(design, kinds.isContainer);
   const itemBoxes = ids.flatMap((id) => boxes.get(id) ?? []);
   if (itemBoxes.length === 0) {
     const message = "There is nothing to group.";
     return reject({ code: "not-allowed", path: ["nodes"], message, expected: "at least one component or note" });
   }
   const parent = findCommonAncestor(design, ids);
-  const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? { x: 0, y: 0 };
+
   const { x, y, width, height } = withContainerPadding(boundingBoxOf(itemBoxes));
   const node: DesignNode = {
     ...container,
     ...definedFields({ parent }),
-    position: { x: x - origin.x, y: y - origin.y },
+    position: positionIn(design, parent, { x, y }),
     size: { width, height },
   };
   const added = addNode(design, { node, kinds });
@@ -50,7 +48,7 @@ export const groupItems: Command<GroupItemsArgs> = (design, { ids, container, ki
 
 function findCommonAncestor(design: Design, ids: readonly string[]): string | undefined {
   const [first = [], ...others] = ids.map((id) => {
-    const parentId = (design.nodes.get(id) ?? design.annotations.get(id))?.parent;
+    const parentId = canvasItem(design, id)?.parent;
     return parentId === undefined ? [] : [parentId, ...ancestorsOf(design, parentId)];
   });
   return first.find((parentId) => others.every((ancestors) => ancestors.includes(parentId)) && !ids.includes(parentId));
@@ -72,32 +70,19 @@ export const setParent: Command<SetParentArgs> = (design, { ids, parent, kinds }
   const newAncestors = parent === null ? [] : [parent, ...ancestorsOf(design, parent)];
   let changed = design;
   for (const id of selected) {
-    const item = design.nodes.get(id) ?? design.annotations.get(id);
+    const item = canvasItem(design, id);
     if (item === undefined) return rejectUnknownId("nodes", id);
     if (newAncestors.includes(id)) {
       const message = `${quote(id)} can't contain itself.`;
       const path = [...recordPath(design, "nodes", id), "parent"];
       return reject({ code: "not-allowed", path, message, expected: "a group that isn't nested in it" });
     }
-    if (anchorChainOf(design, item).some((anchorId) => selected.has(anchorId)) || (item.parent ?? null) === parent)
+    if (anchorChainOf(design, id).some((anchorId) => selected.has(anchorId)) || (item.parent ?? null) === parent)
       continue;
-    changed = reparentById(changed, id, parent);
+    changed = withRecord(changed, design.nodes.has(id) ? "nodes" : "annotations", reparentItem(changed, item, parent));
   }
-  return errors.all.length > 0 ? applyIfValid(errors, () => design) : succeed(changed);
+  return applyIfValid(errors, () => changed);
 };
-
-function anchorChainOf(design: Design, item: DesignNode | Annotation): readonly string[] {
-  const anchorId = anchorIdOf(item);
-  return anchorId === undefined ? [] : [anchorId, ...ancestorsOf(design, anchorId)];
-}
-
-function reparentById(design: Design, id: string, parent: string | null): Design {
-  const node = design.nodes.get(id);
-  if (node !== undefined) return { ...design, nodes: put(design.nodes, reparentItem(design, node, parent)) };
-  const annotation = design.annotations.get(id);
-  if (annotation === undefined) return design;
-  return { ...design, annotations: put(design.annotations, reparentItem(design, annotation, parent)) };
-}
 
 export const fitContainer: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (
   design,
@@ -105,20 +90,16 @@ export const fitContainer: Command<{ readonly id: string; readonly kinds: KindDi
 ) => {
   const node = design.nodes.get(id);
   if (node === undefined) return rejectUnknownId("nodes", id);
-  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
-  const isChild = (other: string) => (design.nodes.get(other) ?? design.annotations.get(other))?.parent === id;
-  const boxes = [
-    ...[...nodeBoxes].map(([other, box]) => ({ id: other, box })),
-    ...containers,
-    ...annotations.map(({ annotation, box }) => ({ id: annotation.id, box })),
-  ].flatMap(({ id: other, box }) => (isChild(other) ? [box] : []));
+  const boxes = [...itemBoxesOf(design, kinds.isContainer)].flatMap(([other, box]) =>
+    canvasItem(design, other)?.parent === id ? [box] : [],
+  );
   if (boxes.length === 0) return succeed(design);
   const { x, y, width, height } = withContainerPadding(boundingBoxOf(boxes));
-  const origin = (node.parent === undefined ? null : absolutePosition(design, node.parent)) ?? { x: 0, y: 0 };
+
   return resizeContainer(design, {
     id,
     size: { width: Math.round(width), height: Math.round(height) },
-    position: { x: Math.round(x - origin.x), y: Math.round(y - origin.y) },
+    position: roundPoint(positionIn(design, node.parent, { x, y })),
   });
 };
 
@@ -137,7 +118,7 @@ const pinnableTypes: ReadonlySet<Annotation["type"]> = new Set(["note", "image"]
 /** Moves items, then reparents each one to the container under its center, or to the top level. */
 export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto, kinds }) => {
   const moved = moveNodes(design, { positions });
-  if (!moved.ok) return fail(moved.problem);
+  if (!moved.ok) return moved;
   const [first = ""] = ids;
   const note = moved.value.annotations.get(first);
   if (onto === undefined || ids.length !== 1 || note === undefined || !pinnableTypes.has(note.type))
@@ -148,7 +129,7 @@ export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto
     pinnedTo: onto,
     position: { x: 0, y: nextNoteOffset(others) },
   };
-  return { ok: true, value: { ...moved.value, annotations: put(moved.value.annotations, pinnedNote) } };
+  return succeed(withRecord(moved.value, "annotations", pinnedNote));
 };
 
 /** Length of the leader line between a pinned note and its node. */

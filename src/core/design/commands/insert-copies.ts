@@ -1,7 +1,9 @@
+import { nonEmpty } from "#src/core/util/collections.ts";
 import type { Annotation, Command, Design, DesignNode, Journey, JsonValue, Position } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { edgesAmong, expandSelection, type Fragment, recordsOwnedBy } from "../fragment.ts";
+import { translate, zeroPoint } from "../geometry/box.ts";
 import { isOnCanvas, isValidId } from "../ids.ts";
 import { mergeImages } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";
@@ -9,7 +11,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { numberDuplicateNames } from "../names.ts";
 import { anchorIdOf } from "../queries.ts";
-import { applyIfValid, checkContainer, omit, rejectUnknownId } from "./command-result.ts";
+import { applyIfValid, checkContainer, rejectUnknownId, withField } from "./command-result.ts";
 import { pasteEntitiesAndEndpoints, pasteRoutes, withJourneySettings, withScenarios } from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
@@ -31,15 +33,13 @@ function insertCopies(
   errors: ValidationErrorList,
 ): Design {
   const { journeys: sourceJourneys = [] } = source;
-  const checkLimit = (table: "nodes" | "edges" | "annotations" | "journeys", limit: number, addedCount: number) => {
-    if (design[table].size + addedCount <= limit) return;
-    const message = `Adding ${addedCount} would bring "${table}" to ${design[table].size + addedCount} records.`;
-    errors.add({ code: "too-large", path: [table], message, expected: `at most ${limit}` });
-  };
-  checkLimit("nodes", limits.nodes, source.nodes.length);
-  checkLimit("edges", limits.edges, source.edges.length);
-  checkLimit("annotations", limits.annotations, source.annotations.length);
-  checkLimit("journeys", limits.journeys, sourceJourneys.length);
+  for (const table of ["nodes", "edges", "annotations", "journeys"] as const) {
+    const addedCount = source[table]?.length ?? 0;
+    const total = design[table].size + addedCount;
+    if (total <= limits[table]) continue;
+    const message = `Adding ${addedCount} would bring "${table}" to ${total} records.`;
+    errors.add({ code: "too-large", path: [table], message, expected: `at most ${limits[table]}` });
+  }
   const mergedImages = mergeImages(design, source.images ?? []);
   if (!mergedImages.ok) errors.add(mergedImages.error);
   if (errors.all.length > 0 || !mergedImages.ok) return design;
@@ -67,10 +67,10 @@ function insertCopies(
       else duplicate.pinnedTo = newParentId;
       return duplicate;
     }
-    const position = item.position ?? ("ends" in item ? { x: 0, y: 0 } : undefined);
+    const position = item.position ?? ("ends" in item ? zeroPoint : undefined);
     if (parent === null) delete duplicate.parent;
     if (typeof parent === "string") duplicate.parent = parent;
-    if (position !== undefined) duplicate.position = { x: position.x + offset.x, y: position.y + offset.y };
+    if (position !== undefined) duplicate.position = translate(position, offset);
     return duplicate;
   };
   const remapArrowEnds = (arrow: Annotation): Annotation =>
@@ -81,10 +81,14 @@ function insertCopies(
     annotation.image === undefined
       ? annotation
       : { ...annotation, image: mergedImages.ids.get(annotation.image) ?? annotation.image };
+  const reserveId = (id: string) => {
+    const reservedId = idFor(id);
+    reserved.add(reservedId);
+    return reservedId;
+  };
   const newJourneyIds = new Map<string, string>();
   const journeyEntries = sourceJourneys.map((journey): [string, Journey] => {
-    const id = idFor(journey.id);
-    reserved.add(id);
+    const id = reserveId(journey.id);
     newJourneyIds.set(journey.id, id);
     return [id, { ...journey, id, source: mapId(journey.source) }];
   });
@@ -110,16 +114,9 @@ function insertCopies(
       });
       return entries.length === 0 ? [] : [[key, Object.fromEntries(entries)]];
     });
-    edges.set(
-      duplicate.id,
-      settings.length === 0 ? omit(duplicate, "settings") : { ...duplicate, settings: Object.fromEntries(settings) },
-    );
+    edges.set(duplicate.id, withField(duplicate, "settings", nonEmpty(Object.fromEntries(settings))));
   }
-  const reserveId = (id: string) => {
-    const reservedId = idFor(id);
-    reserved.add(reservedId);
-    return reservedId;
-  };
+
   const scenarios = withScenarios(design.scenarios, source.scenarios ?? [], mapId, newJourneyIds, reserveId, errors);
   const pasted = { ...design, journeys, nodes, edges, annotations, scenarios, images: mergedImages.images };
   const ids = { nodes: newIds, journeys: newJourneyIds, reserveId };
@@ -152,8 +149,7 @@ export interface DuplicateItemsArgs {
 }
 
 export const duplicateItems: Command<DuplicateItemsArgs> = (design, { ids, newId, offset }) => {
-  const exists = (id: string) => design.nodes.has(id) || design.annotations.has(id) || design.edges.has(id);
-  const unknown = ids.find((id) => !exists(id));
+  const unknown = ids.find((id) => !isOnCanvas(design, id));
   if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
   const selected = expandSelection(design, ids);
   const errors = new ValidationErrorList();

@@ -1,54 +1,42 @@
-import { fail, succeed } from "#src/core/util/result.ts";
-import { journeySchema } from "../design-schema.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Journey } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { checkId } from "../file/check-id.ts";
 import { checkArrivals } from "../file/check-references.ts";
 import { checkRoute } from "../file/check-routes.ts";
-import { ValidationErrorList } from "../file/validation-error.ts";
 import { confirmEdits, confirmGuesses, isGuessed, singleRateRule, userSettings } from "../guesses.ts";
 import { nextId } from "../ids.ts";
 import { isPlainRecord } from "../json-value.ts";
-import { limits } from "../limits.ts";
 import { defaultJourneyName } from "../names.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
-import { callsFrom } from "../queries.ts";
+import { callsFrom, journeysFrom } from "../queries.ts";
 import { adjustJourneyRanges } from "../ranges.ts";
 import { listedCalls, type Route, type RouteCall, withListedCalls } from "../route.ts";
-import {
-  applyIfValid,
-  checkNewRecord,
-  checkRecord,
-  omit,
-  put,
-  recordPath,
-  rejectUnknownId,
-  without,
-} from "./command-result.ts";
+import { applyEach, omit, put, rejectUnknownId, without } from "./command-result.ts";
+import type { RecordCheck } from "./edit-record.ts";
+import { addRecord, updateRecord } from "./edit-record.ts";
 import { removeEdgeReferences, withoutEffects } from "./remove-items.ts";
 
-export const addJourney: Command<{ readonly journey: Journey }> = (design, { journey }) => {
-  const errors = new ValidationErrorList();
-  const checked = checkNewRecord(design, "journeys", journeySchema, journey, limits.journeys, errors);
-  checkId(journey.source, [...recordPath(design, "journeys", ""), "source"], design.nodes, "node", errors);
-  checkRoute(checked?.route ?? [], [...recordPath(design, "journeys", ""), "route"], design, errors);
-  checkArrivals({ path: recordPath(design, "journeys", ""), fields: { ...journey } }, errors);
-  return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
-};
+export const addJourney: Command<{ readonly journey: Journey }> = (design, { journey }) =>
+  addRecord(design, "journeys", journey, journeyCheck(design));
 
 /** Replaces the journey with the same ID. Omitted fields revert to their defaults. */
-export const updateJourney: Command<{ readonly journey: Journey }> = (design, { journey: updated }) => {
-  const before = design.journeys.get(updated.id);
-  if (before === undefined) return rejectUnknownId("journeys", updated.id);
-  const journey = adjustJourneyRanges(confirmEdits(before, withCallsOfSource(design, updated, before.source)));
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "journeys", journey.id);
-  const checked = checkRecord(journeySchema, journey, path, errors);
-  checkId(journey.source, [...path, "source"], design.nodes, "node", errors);
-  checkRoute(checked?.route ?? [], [...path, "route"], design, errors);
-  checkArrivals({ path: path, fields: { ...journey } }, errors);
-  return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
-};
+export const updateJourney: Command<{ readonly journey: Journey }> = (design, { journey }) =>
+  updateRecord(
+    design,
+    "journeys",
+    journey.id,
+    (before) => adjustJourneyRanges(confirmEdits(before, withCallsOfSource(design, journey, before.source))),
+    journeyCheck(design),
+  );
+
+function journeyCheck(design: Design): RecordCheck<Journey> {
+  return ({ path, fields }, errors) => {
+    checkId(fields.source, [...path, "source"], design.nodes, "node", errors);
+    checkRoute(fields.route ?? [], [...path, "route"], design, errors);
+    checkArrivals({ path, fields }, errors);
+  };
+}
 
 /** Gives a journey's new source the listed calls of its old one, as far as it's connected to the same targets. */
 function withCallsOfSource(design: Design, journey: Journey, oldSource: string): Journey {
@@ -89,14 +77,9 @@ export const addJourneysFromRequirements: Command<{ readonly source: string }> =
     readsPerWrite === undefined
       ? [{ name: "Requests" }]
       : [...(readsPerWrite > 0 ? [{ name: "Reads" }] : []), { name: "Writes", operation: "write" }];
-  let changed = design;
-  for (const journey of journeys) {
-    const id = nextId(changed, journey.name ?? "journey");
-    const added = addJourney(changed, { journey: { ...journey, id, source } });
-    if (!added.ok) return fail(added.problem);
-    changed = added.value;
-  }
-  return succeed(changed);
+  return applyEach(design, journeys, (changed, journey) =>
+    addJourney(changed, { journey: { ...journey, id: nextId(changed, journey.name ?? "journey"), source } }),
+  );
 };
 
 type Operation = NonNullable<Journey["operation"]>;
@@ -111,7 +94,7 @@ export const addSimilarJourney: Command<{ readonly id: string; readonly source: 
   design,
   { id, source },
 ) => {
-  const siblings = [...design.journeys.values()].filter((journey) => journey.source === source);
+  const siblings = journeysFrom(design, source);
   const operation = siblings.some((journey) => operationOf(journey) === "read") ? "write" : "read";
   const name = defaultJourneyName(design, source, operation);
   const similar = siblings.find((journey) => operationOf(journey) === operation) ?? siblings[0];
@@ -163,18 +146,18 @@ interface Rate {
   readonly source: string;
   readonly ratePerSecond: number;
   /** If `operation` is absent, the rate is a total, and inference splits it into reads and writes. */
-  readonly operation?: NonNullable<Journey["operation"]>;
+  readonly operation?: Operation;
 }
 
 /** Sets the rate of a client's read or write journey. Adds the journey if it doesn't exist. */
 export const setRate: Command<Rate> = (design, { source, ratePerSecond, operation }) => {
-  const sourceJourneys = [...design.journeys.values()].filter((journey) => journey.source === source);
+  const sourceJourneys = journeysFrom(design, source);
   const total = operation === undefined ? withTotalRate(sourceJourneys, ratePerSecond) : null;
   if (total !== null) {
     const checked = updateJourney(design, { journey: total[0] });
     return checked.ok ? succeed({ ...design, journeys: total.reduce(put, design.journeys) }) : checked;
   }
-  const journey = sourceJourneys.find((candidate) => (candidate.operation ?? "read") === (operation ?? "read"));
+  const journey = sourceJourneys.find((candidate) => operationOf(candidate) === (operation ?? "read"));
   if (journey === undefined) {
     const guessed = operation === undefined ? { operation: singleRateRule } : {};
     const name = defaultJourneyName(design, source, operation ?? "read");

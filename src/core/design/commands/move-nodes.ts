@@ -1,26 +1,25 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
-import type { Command, Position } from "../document.ts";
+import type { Command, Design, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
+import { roundPoint, translate } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";
-import { ancestorsOf } from "../queries.ts";
+import { ancestorsOf, canvasItem } from "../queries.ts";
 import { applyIfValid, recordPath, rejectUnknownId } from "./command-result.ts";
 
 /** Moves and resizes nodes and annotations in one step. */
 export const moveNodes: Command<Placements> = (design, { positions, sizes = new Map() }) => {
   const errors = new ValidationErrorList();
   for (const id of new Set([...positions.keys(), ...sizes.keys()])) {
-    const node = design.nodes.get(id);
-    const annotation = design.annotations.get(id);
     const position = positions.get(id);
     const size = sizes.get(id);
-    if (node === undefined && annotation === undefined) return rejectUnknownId("nodes", id);
-    const itemPath = () => recordPath(design, node === undefined ? "annotations" : "nodes", id);
+    if (canvasItem(design, id) === undefined) return rejectUnknownId("nodes", id);
+    const itemPath = () => recordPath(design, design.nodes.has(id) ? "nodes" : "annotations", id);
     if (position !== undefined) checkShape(positionSchema, position, [...itemPath(), "position"], errors);
     if (size !== undefined) checkShape(sizeSchema, size, [...itemPath(), "size"], errors);
   }
@@ -85,11 +84,9 @@ interface Item {
   readonly box: Box;
 }
 
-type DesignOf = Parameters<typeof alignItems>[0];
-
-function outermostBoxes(design: DesignOf, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
+function outermostBoxes(design: Design, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
   const selected = new Set(ids);
-  const boxes = itemBoxesOf(design, (kind) => kinds.isContainer(kind));
+  const boxes = itemBoxesOf(design, kinds.isContainer);
   return [...selected].flatMap((id) => {
     const box = boxes.get(id);
     const isInside = ancestorsOf(design, id).some((ancestor) => selected.has(ancestor));
@@ -98,19 +95,16 @@ function outermostBoxes(design: DesignOf, ids: readonly string[], kinds: KindDir
 }
 
 function shiftedPositions(
-  design: DesignOf,
+  design: Design,
   items: readonly Item[],
   shiftOf: (item: Item) => Position,
 ): ReadonlyMap<string, Position> {
   const positions = new Map<string, Position>();
   for (const item of items) {
-    const record = design.nodes.get(item.id) ?? design.annotations.get(item.id);
+    const record = canvasItem(design, item.id);
     const delta = shiftOf(item);
     if (record?.position === undefined || record.locked === true || (delta.x === 0 && delta.y === 0)) continue;
-    positions.set(item.id, {
-      x: Math.round(record.position.x + delta.x),
-      y: Math.round(record.position.y + delta.y),
-    });
+    positions.set(item.id, roundPoint(translate(record.position, delta)));
   }
   return positions;
 }

@@ -1,52 +1,24 @@
-import { nodeSchema } from "../design-schema.ts";
+import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import type { Command, DesignNode, Settings } from "../document.ts";
 import { checkKind } from "../file/check-references.ts";
-import { checkShape } from "../file/check-shape.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
 import { isGuessed, userSettings } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { limits } from "../limits.ts";
 import { withCurrentCalibration } from "../measurements.ts";
 import { childrenOf } from "../queries.ts";
 import { adjustNodeRanges } from "../ranges.ts";
-import { label } from "../schema-builders.ts";
-import {
-  applyIfValid,
-  checkContainer,
-  checkNewRecord,
-  checkRecord,
-  omit,
-  put,
-  recordPath,
-  reject,
-  rejectUnknownId,
-} from "./command-result.ts";
+import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
+import { addRecord, setNodeField, withRecord } from "./edit-record.ts";
+import { nodeCheck } from "./record-checks.ts";
 
 export const addNode: Command<{ readonly node: DesignNode; readonly kinds: KindDirectory }> = (
   design,
   { node, kinds },
-) => {
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "nodes", "");
-  const checked = checkNewRecord(design, "nodes", nodeSchema, node, limits.nodes, errors);
-  if (checked !== null) {
-    checkKind({ path, fields: { ...checked } }, kinds, errors);
-    checkContainer(design, checked.parent, kinds, [...path, "parent"], errors);
-  }
-  return applyIfValid(errors, () => ({ ...design, nodes: put(design.nodes, checked ?? node) }));
-};
+) => addRecord(design, "nodes", node, nodeCheck(design, kinds));
 
 /** A blank name clears the name, so the UI shows the node's kind and ID instead. */
-export const renameNode: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const errors = new ValidationErrorList();
-  checkShape(label, name, [...recordPath(design, "nodes", id), "name"], errors);
-  const renamed: DesignNode = name.trim() === "" ? omit(node, "name") : { ...node, name };
-  return applyIfValid(errors, () =>
-    node.name === renamed.name ? design : { ...design, nodes: put(design.nodes, renamed) },
-  );
-};
+export const renameNode: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) =>
+  setNodeField(design, id, "name", nonBlank(name));
 
 export interface ChangeKindArgs {
   readonly id: string;
@@ -74,7 +46,7 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   const carriedOver = Object.entries(userSettings(node)).filter(([key]) => keep?.includes(key) ?? true);
   const accepted = kinds.has(kind) ? compatibleSettings(kind, Object.fromEntries(carriedOver), kinds) : {};
   const changed = adjustNodeRanges(
-    withCurrentCalibration({ ...rest, kind, ...(Object.keys(accepted).length === 0 ? {} : { settings: accepted }) }),
+    withCurrentCalibration({ ...rest, kind, ...definedFields({ settings: nonEmpty(accepted) }) }),
     kinds,
   );
   const errors = new ValidationErrorList();
@@ -82,7 +54,7 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   return applyIfValid(errors, () =>
     kind === node.kind && keep === undefined && !isGuessed(node, "kind")
       ? design
-      : { ...design, nodes: put(design.nodes, changed) },
+      : withRecord(design, "nodes", changed),
   );
 };
 
@@ -104,28 +76,10 @@ function compatibleSettings(kind: string, settings: Settings, kinds: KindDirecto
 export const setProduct: Command<{ readonly id: string; readonly product: string | null }> = (
   design,
   { id, product },
-) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const errors = new ValidationErrorList();
-  if (product !== null) checkShape(label, product, [...recordPath(design, "nodes", id), "product"], errors);
-  const updated: DesignNode = product === null ? omit(node, "product") : { ...node, product };
-  return applyIfValid(errors, () =>
-    node.product === updated.product ? design : { ...design, nodes: put(design.nodes, updated) },
-  );
-};
+) => setNodeField(design, id, "product", product ?? undefined);
 
 /** Overrides a node's monthly cost, in US dollars. Null reverts to the cost computed from the price list. */
 export const setMonthlyCost: Command<{ readonly id: string; readonly monthlyCost: number | null }> = (
   design,
   { id, monthlyCost },
-) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const errors = new ValidationErrorList();
-  const updated: DesignNode = monthlyCost === null ? omit(node, "monthlyCost") : { ...node, monthlyCost };
-  checkRecord(nodeSchema, updated, recordPath(design, "nodes", id), errors);
-  return applyIfValid(errors, () =>
-    node.monthlyCost === updated.monthlyCost ? design : { ...design, nodes: put(design.nodes, updated) },
-  );
-};
+) => setNodeField(design, id, "monthlyCost", monthlyCost ?? undefined);

@@ -1,8 +1,7 @@
 import { unique } from "#src/core/util/collections.ts";
-import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge } from "../document.ts";
 import { callsFrom } from "../queries.ts";
-import { recordPath, reject, rejectUnknownId } from "./command-result.ts";
+import { applyEach, recordPath, reject, rejectUnknownId } from "./command-result.ts";
 import { setEdgeSetting } from "./setting-commands.ts";
 
 /**
@@ -45,13 +44,9 @@ export const makeCallSequential: Command<{ readonly id: string }> = (design, { i
   const currentOrder = callOrderOf(design, edge);
   const calls = callsFrom(design, edge.source);
   const orders = unique(calls.map((call) => callOrderOf(design, call))).sort((first, second) => first - second);
-  let changed = design;
-  for (const call of calls) {
+  return applyEach(design, calls, (changed, call) => {
     const order = callOrderOf(design, call);
     const value = orders.indexOf(order) + (order > currentOrder || call === edge ? 1 : 0);
-    const outcome = setEdgeSetting(changed, { id: call.id, key: "order", value });
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
-  return succeed(changed);
+    return setEdgeSetting(changed, { id: call.id, key: "order", value });
+  });
 };

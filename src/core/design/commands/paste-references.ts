@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, DesignEdge, JsonValue, Scenario, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
@@ -171,7 +172,7 @@ export function withScenarios(
     }
     add(scenario, { effects });
   }
-  const longest = Math.max(...[...result.values()].map(({ effects = [] }) => effects.length));
+  const longest = maxOf([...result.values()], ({ effects = [] }) => effects.length);
   if (result.size > limits.scenarios || longest > limits.effectsPerScenario) {
     errors.add({
       code: "too-large",

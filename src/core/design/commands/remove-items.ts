@@ -1,13 +1,14 @@
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { attachedItemId, detachArrowEnds } from "../annotations.ts";
 import type { Annotation, Command, Design, DesignEdge, DesignNode, Scenario, Settings, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
-import { parseZoneId } from "../ids.ts";
+import { isOnCanvas, parseZoneId } from "../ids.ts";
 import { removeUnusedImages } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
-import { anchorIdOf, descendantsOf } from "../queries.ts";
-import { omit, rejectUnknownId, without } from "./command-result.ts";
+import { anchorChainOf, anchorIdOf, descendantsOf } from "../queries.ts";
+import { mapRecords, omit, rejectUnknownId, withField, without } from "./command-result.ts";
 import { reparentItem } from "./reparent-item.ts";
 
 export interface RemoveItemsArgs {
@@ -25,8 +26,7 @@ export interface RemoveItemsArgs {
 export const removeItems: Command<RemoveItemsArgs> = (design, { ids, children = "remove" }) => {
   const removed = new Set<string>();
   for (const id of ids) {
-    if (!design.nodes.has(id) && !design.edges.has(id) && !design.annotations.has(id))
-      return rejectUnknownId("nodes", id);
+    if (!isOnCanvas(design, id)) return rejectUnknownId("nodes", id);
     removed.add(id);
     if (children === "remove" && design.nodes.has(id))
       for (const descendant of descendantsOf(design, id)) removed.add(descendant);
@@ -64,17 +64,10 @@ function isRemovedWithContainer(
 }
 
 function detachArrows(design: Design, table: Table<Annotation>, removed: ReadonlySet<string>): Table<Annotation> {
-  const attached = [...table.values()].filter(({ ends = [] }) =>
-    ends.some((end) => removed.has(attachedItemId(end) ?? "")),
+  const isAttached = ({ ends = [] }: Annotation) => ends.some((end) => removed.has(attachedItemId(end) ?? ""));
+  return mapRecords(table, (arrow) =>
+    isAttached(arrow) ? detachArrowEnds(design, arrow, (id) => !removed.has(id)) : arrow,
   );
-  if (attached.length === 0) return table;
-  const result = new Map(table);
-  for (const arrow of attached)
-    result.set(
-      arrow.id,
-      detachArrowEnds(design, arrow, (id) => !removed.has(id)),
-    );
-  return result;
 }
 
 /** Moves items whose container was removed to the nearest remaining ancestor. */
@@ -83,20 +76,10 @@ function reparentOrphans<Item extends DesignNode | Annotation>(
   table: Table<Item>,
   removed: ReadonlySet<string>,
 ): Table<Item> {
-  const result = new Map<string, Item>();
-  let changed = false;
-  for (const [id, item] of table) {
-    const anchorId = anchorIdOf(item);
-    if (anchorId === undefined || !removed.has(anchorId)) {
-      result.set(id, item);
-      continue;
-    }
-    changed = true;
-    let parent: string | undefined = anchorId;
-    while (parent !== undefined && removed.has(parent)) parent = design.nodes.get(parent)?.parent;
-    result.set(id, reparentItem(design, item, parent ?? null));
-  }
-  return changed ? result : table;
+  return mapRecords(table, (item, id) => {
+    if (!removed.has(anchorIdOf(item) ?? "")) return item;
+    return reparentItem(design, item, anchorChainOf(design, id).find((anchor) => !removed.has(anchor)) ?? null);
+  });
 }
 
 /** Removes references to deleted nodes and journeys from edge settings. */
@@ -105,19 +88,11 @@ export function removeEdgeReferences(
   removedNodes: ReadonlySet<string>,
   removedJourneys: ReadonlySet<string>,
 ): Table<DesignEdge> {
-  const result = new Map<string, DesignEdge>();
-  let changed = false;
-  for (const [id, edge] of edges) {
-    const settings =
-      edge.settings === undefined ? undefined : removeSettingReferences(edge.settings, removedNodes, removedJourneys);
-    if (settings === edge.settings || settings === undefined) {
-      result.set(id, edge);
-      continue;
-    }
-    changed = true;
-    result.set(id, Object.keys(settings).length === 0 ? omit(edge, "settings") : { ...edge, settings });
-  }
-  return changed ? result : edges;
+  return mapRecords(edges, (edge) => {
+    if (edge.settings === undefined) return edge;
+    const settings = removeSettingReferences(edge.settings, removedNodes, removedJourneys);
+    return settings === edge.settings ? edge : withField(edge, "settings", nonEmpty(settings));
+  });
 }
 
 function removeSettingReferences(

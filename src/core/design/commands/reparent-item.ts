@@ -1,4 +1,5 @@
 import type { Annotation, Design, DesignNode, Position } from "../document.ts";
+import { offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
 import { absolutePosition, childrenOf } from "../queries.ts";
 
@@ -12,13 +13,13 @@ export function reparentItem<Item extends DesignNode | Annotation>(
   parent: string | null,
 ): Item {
   const at = absolutePosition(design, item.id);
-  const origin = parent === null ? { x: 0, y: 0 } : absolutePosition(design, parent);
-  const moved: Item & { parent?: string; pinnedTo?: string; position?: { x: number; y: number } } = { ...item };
+  const origin = parent === null ? zeroPoint : absolutePosition(design, parent);
+  const moved: Item & { parent?: string; pinnedTo?: string; position?: Position } = { ...item };
   delete moved.parent;
   delete moved.pinnedTo;
   delete moved.position;
   if (parent !== null) moved.parent = parent;
-  if (at !== null && origin !== null) moved.position = { x: at.x - origin.x, y: at.y - origin.y };
+  if (at !== null && origin !== null) moved.position = offsetBetween(origin, at);
   if (parent !== null && design.nodes.get(parent)?.collapsed === true) moved.position = belowMembers(design, parent);
   return moved;
 }

@@ -3,7 +3,9 @@ import type { Command, DesignNode, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import type { Size } from "../geometry/box.ts";
-import { applyIfValid, put, recordPath, rejectUnknownId } from "./command-result.ts";
+import { offsetBetween, translate } from "../geometry/box.ts";
+import { applyIfValid, mapRecords, put, recordPath, rejectUnknownId } from "./command-result.ts";
+import { withRecord } from "./edit-record.ts";
 
 /**
  * Resizes a container, frame, or note. If `position` also changes, as when the user drags the top-left corner, the
@@ -21,22 +23,18 @@ export const resizeContainer: Command<{ readonly id: string; readonly size: Size
   if (position !== undefined) checkShape(positionSchema, position, [...path, "position"], errors);
   const geometry = position === undefined ? { size } : { size, position };
   if (annotation !== undefined) {
-    return applyIfValid(errors, () => ({
-      ...design,
-      annotations: put(design.annotations, { ...annotation, ...geometry }),
-    }));
+    return applyIfValid(errors, () => withRecord(design, "annotations", { ...annotation, ...geometry }));
   }
   if (node === undefined) return rejectUnknownId("nodes", id);
   const before = node.position;
   return applyIfValid(errors, () => {
     const resized: DesignNode = { ...node, ...geometry };
-    if (before === undefined || position === undefined) return { ...design, nodes: put(design.nodes, resized) };
-    const x = before.x - position.x;
-    const y = before.y - position.y;
+    if (before === undefined || position === undefined) return withRecord(design, "nodes", resized);
+    const shift = offsetBetween(position, before);
     return {
       ...design,
-      nodes: put(shiftChildren(design.nodes, id, x, y), resized),
-      annotations: shiftChildren(design.annotations, id, x, y),
+      nodes: put(shiftChildren(design.nodes, id, shift), resized),
+      annotations: shiftChildren(design.annotations, id, shift),
     };
   });
 };
@@ -44,14 +42,12 @@ export const resizeContainer: Command<{ readonly id: string; readonly size: Size
 function shiftChildren<Item extends { readonly parent?: string; readonly position?: Position }>(
   table: ReadonlyMap<string, Item>,
   parent: string,
-  x: number,
-  y: number,
+  shift: Position,
 ): ReadonlyMap<string, Item> {
-  if (x === 0 && y === 0) return table;
-  const moved = new Map<string, Item>();
-  for (const [id, item] of table) {
-    const isChild = item.parent === parent && item.position !== undefined;
-    moved.set(id, isChild ? { ...item, position: { x: item.position.x + x, y: item.position.y + y } } : item);
-  }
-  return moved;
+  if (shift.x === 0 && shift.y === 0) return table;
+  return mapRecords(table, (item) =>
+    item.parent === parent && item.position !== undefined
+      ? { ...item, position: translate(item.position, shift) }
+      : item,
+  );
 }

@@ -1,17 +1,19 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
 import { edgeSettingFields } from "../edge-settings.ts";
 import { checkId } from "../file/check-id.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
+import { offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { confirmGuesses, isGuessed } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { absolutePosition, edgesFrom } from "../queries.ts";
+import { absolutePosition, callsFrom } from "../queries.ts";
 import { adjustEdgeRanges } from "../ranges.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from "../route.ts";
-import { applyIfValid, omit, put, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
+import { applyIfValid, omit, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
+import { withRecord } from "./edit-record.ts";
 
 interface ReconnectEdgeArgs {
   readonly id: string;
@@ -34,7 +36,7 @@ export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, 
   checkId(changed.target, [...path, "target"], design.nodes, "node", errors);
   return applyIfValid(errors, () => {
     if (changed.source === edge.source && changed.target === edge.target) return design;
-    const moved = { ...design, edges: put(design.edges, markDrawnOnlyIfInvalid(design, changed, kinds)) };
+    const moved = withRecord(design, "edges", markDrawnOnlyIfInvalid(design, changed, kinds));
     return withoutBrokenCalls(
       handOverCalls(moved, edge, changed.source, (calls) =>
         calls.map(({ parallel: _, condition: __, of: ___, ...call }) => call),
@@ -68,9 +70,7 @@ export interface ReversedEdge {
 export const reverseEdge: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (design, { id, kinds }) => {
   const edge = design.edges.get(id);
   if (edge === undefined) return rejectUnknownId("edges", id);
-  return succeed(
-    withoutBrokenCalls({ ...design, edges: put(design.edges, buildReversedEdge(design, edge, kinds).edge) }),
-  );
+  return succeed(withoutBrokenCalls(withRecord(design, "edges", buildReversedEdge(design, edge, kinds).edge)));
 };
 
 export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindDirectory): ReversedEdge {
@@ -80,7 +80,7 @@ export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindD
   const remaining: Settings = Object.fromEntries(Object.entries(settings).filter(([name]) => !droppedNames.has(name)));
   const changed: DesignEdge = {
     ...swapped,
-    ...(Object.keys(remaining).length === 0 ? {} : { settings: remaining }),
+    ...definedFields({ settings: nonEmpty(remaining) }),
     ...(route.length === 0 ? {} : { route: reverseRoute(design, edge, route) }),
   };
   const droppedSettings = edgeSettingFields.filter(({ name }) => droppedNames.has(name)).map(({ title }) => title);
@@ -89,10 +89,10 @@ export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindD
 
 /** Returns the names of the edge's settings that don't apply in the reverse direction. */
 function findDroppedSettings(design: Design, { id, target, settings = {} }: DesignEdge): ReadonlySet<string> {
-  const siblings = edgesFrom(design, target).filter((edge) => edge.id !== id && edge.drawnOnly !== true);
+  const siblings = callsFrom(design, target).filter((edge) => edge.id !== id);
   const { condition, of } = settings;
   const dependsOnCache = condition === "hit" || condition === "miss" || of !== undefined;
-  const callsCache = siblings.some((edge) => (of === undefined ? false : edge.target === of));
+  const callsCache = siblings.some((edge) => edge.target === of);
   const names: string[] = [];
   if ("targetGroup" in settings) names.push("targetGroup");
   if (dependsOnCache && !callsCache) names.push("condition", "of");
@@ -105,10 +105,10 @@ function findDroppedSettings(design: Design, { id, target, settings = {} }: Desi
 
 /** Reverses the pinned segments and makes them relative to the center of the new source. */
 function reverseRoute(design: Design, { source, target }: DesignEdge, route: readonly PinnedSegment[]) {
-  const from = absolutePosition(design, source) ?? { x: 0, y: 0 };
-  const to = absolutePosition(design, target) ?? { x: 0, y: 0 };
+  const from = absolutePosition(design, source) ?? zeroPoint;
+  const to = absolutePosition(design, target) ?? zeroPoint;
   // Nodes have a uniform size, so the offset between their centers equals the offset between their corners.
-  const offset = { x: from.x - to.x, y: from.y - to.y };
+  const offset = offsetBetween(to, from);
   return route
     .toReversed()
     .map((segment) => ("x" in segment ? { x: segment.x + offset.x } : { y: segment.y + offset.y }));
@@ -132,7 +132,7 @@ export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, seco
   if (edge === undefined) return rejectUnknownId("edges", id);
   if (!design.nodes.has(node)) return rejectUnknownId("nodes", node);
   const first: DesignEdge = { ...omit(edge, "route"), target: node };
-  const split = { ...design, edges: put(design.edges, first) };
+  const split = withRecord(design, "edges", first);
   const isDrawnOnly = edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
   const second: DesignEdge = {
     id: secondId,
@@ -165,7 +165,7 @@ export const setDrawnOnly: Command<SetDrawnOnlyArgs> = (design, { id, drawnOnly,
   // An explicit `false` prevents inference from overriding the user's choice.
   const isStored = drawnOnly || edge.guessed !== undefined;
   const changed = isStored ? { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly } : omit(edge, "drawnOnly");
-  return succeed(withoutBrokenCalls({ ...design, edges: put(design.edges, changed) }));
+  return succeed(withoutBrokenCalls(withRecord(design, "edges", changed)));
 };
 
 /**
@@ -199,14 +199,8 @@ function markDrawnOnlyIfInvalid(design: Design, edge: DesignEdge, kinds: KindDir
 
 /** Tests reachability over unconditional calls only. A cycle with a conditional call eventually terminates. */
 function isReachable({ edges }: Design, from: string, to: string): boolean {
-  const next = new Map<string, string[]>();
-  for (const edge of edges.values()) {
-    if (!isUnconditionalCall(edge)) continue;
-    appendTo(next, edge.source, edge.target);
-  }
-  // A Set iterator also visits entries that are added during iteration.
-  const reached = reachableFrom([from], (id) => next.get(id));
-  return reached.has(to);
+  const bySource = groupBy([...edges.values()].filter(isUnconditionalCall), ({ source }) => source);
+  return reachableFrom([from], (id) => bySource.get(id)?.map(({ target }) => target)).has(to);
 }
 
 function isUnconditionalCall({ drawnOnly, settings = {} }: DesignEdge): boolean {

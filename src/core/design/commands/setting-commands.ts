@@ -1,28 +1,19 @@
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { edgeSchema, journeySchema, nodeSchema } from "../design-schema.ts";
-import type {
-  Command,
-  Design,
-  DesignEdge,
-  DesignNode,
-  Journey,
-  JsonValue,
-  Ranges,
-  SettingRange,
-  Settings,
-  Table,
-} from "../document.ts";
+import type { Command, DesignEdge, DesignNode, JsonValue, SettingRange, Settings, Table } from "../document.ts";
 import { checkEdgeRanges, checkJourneyRanges, checkNodeRanges } from "../file/check-ranges.ts";
 import { checkEdgeSettings, checkKind } from "../file/check-references.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { confirmEdits, confirmGuesses, isGuessed } from "../guesses.ts";
+import { ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { withCurrentCalibration } from "../measurements.ts";
 import { adjustEdgeRanges, adjustNodeRanges } from "../ranges.ts";
 import { settleTimingEdit } from "../service-percentiles.ts";
 import { type Traits, type TraitTable, traitsSchema } from "../traits.ts";
-import { applyIfValid, checkRecord, omit, put, recordPath, rejectUnknownId } from "./command-result.ts";
+import { applyIfValid, checkRecord, omit, put, recordPath, rejectUnknownId, withField } from "./command-result.ts";
+import { updateRecord, withRecord } from "./edit-record.ts";
 
 export interface SetSettingArgs {
   readonly id: string;
@@ -35,15 +26,11 @@ export interface SetSettingArgs {
 export const setSetting: Command<SetSettingArgs> = (design, { id, key, value, kinds }) => {
   const node = design.nodes.get(id);
   if (node === undefined) return rejectUnknownId("nodes", id);
-  const settings = new Map(Object.entries(node.settings ?? {}));
-  if (sameJson(settings.get(key), value)) {
-    return succeed(
-      isGuessed(node, key) ? { ...design, nodes: put(design.nodes, confirmGuesses(node, [key])) } : design,
-    );
+  const { settings = {} } = node;
+  if (sameJson(ownField(settings, key), value)) {
+    return succeed(isGuessed(node, key) ? withRecord(design, "nodes", confirmGuesses(node, [key])) : design);
   }
-  if (value === undefined) settings.delete(key);
-  else settings.set(key, value);
-  const settled = settleTimingEdit(node.settings ?? {}, Object.fromEntries(settings), key, (values, name) =>
+  const settled = settleTimingEdit(settings, withField(settings, key, value), key, (values, name) =>
     kinds.numberOf(node.kind, values, name),
   );
   return setSettings(design, { id, settings: settled, kinds });
@@ -54,17 +41,18 @@ export const setSettings: Command<{
   readonly id: string;
   readonly settings: Settings;
   readonly kinds: KindDirectory;
-}> = (design, { id, settings, kinds }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "nodes", id);
-  const updated: DesignNode = Object.keys(settings).length === 0 ? omit(node, "settings") : { ...node, settings };
-  const changed = adjustNodeRanges(withCurrentCalibration(confirmEdits(node, updated)), kinds);
-  const checked = checkRecord(nodeSchema, changed, path, errors);
-  checkKind({ path, fields: { ...changed } }, kinds, errors);
-  return applyIfValid(errors, () => ({ ...design, nodes: put(design.nodes, checked ?? changed) }));
-};
+}> = (design, { id, settings, kinds }) =>
+  updateRecord(
+    design,
+    "nodes",
+    id,
+    (node) =>
+      adjustNodeRanges(
+        withCurrentCalibration(confirmEdits(node, withField(node, "settings", nonEmpty(settings)))),
+        kinds,
+      ),
+    (node, errors) => checkKind(node, kinds, errors),
+  );
 
 export interface SetEdgeSettingArgs {
   readonly id: string;
@@ -76,18 +64,16 @@ export interface SetEdgeSettingArgs {
 export const setEdgeSetting: Command<SetEdgeSettingArgs> = (design, { id, key, value }) => {
   const edge = design.edges.get(id);
   if (edge === undefined) return rejectUnknownId("edges", id);
-  const settings = new Map(Object.entries(edge.settings ?? {}));
-  if (sameJson(settings.get(key), value) && !isGuessed(edge, key)) return succeed(design);
-  if (value === undefined) settings.delete(key);
-  else settings.set(key, value);
-  const updated: DesignEdge =
-    settings.size === 0 ? omit(edge, "settings") : { ...edge, settings: Object.fromEntries(settings) };
-  const changed = adjustEdgeRanges(confirmGuesses(updated, [key]));
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "edges", id);
-  const checked = checkRecord(edgeSchema, changed, path, errors);
-  checkEdgeSettings({ path, fields: { ...changed } }, design.nodes, design.journeys, errors);
-  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? changed) }));
+  const { settings = {} } = edge;
+  if (sameJson(ownField(settings, key), value) && !isGuessed(edge, key)) return succeed(design);
+  const updated = withField(edge, "settings", nonEmpty(withField(settings, key, value)));
+  return updateRecord(
+    design,
+    "edges",
+    id,
+    () => adjustEdgeRanges(confirmGuesses(updated, [key])),
+    (record, errors) => checkEdgeSettings(record, design.nodes, design.journeys, errors),
+  );
 };
 
 interface SetTraitsArgs {
@@ -119,56 +105,23 @@ export interface SetRangeArgs {
   readonly kinds: KindDirectory;
 }
 
-export const setRange: Command<SetRangeArgs> = (design, args) => {
-  switch (args.of) {
+export const setRange: Command<SetRangeArgs> = (design, { of, id, key, range, kinds }) => {
+  const withRange = <Item extends DesignNode | DesignEdge>(item: Item): Item => {
+    const ranges = nonEmpty(withField(item.ranges ?? {}, key, range));
+    return withField(ranges ? confirmGuesses(item, [key]) : item, "ranges", ranges);
+  };
+  switch (of) {
     case "nodes":
-      return setNodeRange(design, args);
+      return updateRecord(design, of, id, withRange, (node, errors) => checkNodeRanges(node, kinds, errors));
     case "edges":
-      return setEdgeRange(design, args);
+      return updateRecord(design, of, id, withRange, checkEdgeRanges);
     case "journeys":
-      return setJourneyRange(design, args);
+      return updateRecord(
+        design,
+        of,
+        id,
+        (journey) => withField(journey, "ranges", range && { [key]: range }),
+        checkJourneyRanges,
+      );
   }
 };
-
-function changedRanges(ranges: Ranges | undefined, { key, range }: SetRangeArgs): Ranges | null {
-  const changed = new Map(Object.entries(ranges ?? {}));
-  if (range === undefined) changed.delete(key);
-  else changed.set(key, range);
-  return changed.size === 0 ? null : Object.fromEntries(changed);
-}
-
-function setNodeRange(design: Design, args: SetRangeArgs) {
-  const node = design.nodes.get(args.id);
-  if (node === undefined) return rejectUnknownId("nodes", args.id);
-  const ranges = changedRanges(node.ranges, args);
-  const changed: DesignNode = ranges === null ? omit(node, "ranges") : { ...confirmGuesses(node, [args.key]), ranges };
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "nodes", args.id);
-  const checked = checkRecord(nodeSchema, changed, path, errors);
-  checkNodeRanges({ path, fields: { ...changed } }, args.kinds, errors);
-  return applyIfValid(errors, () => ({ ...design, nodes: put(design.nodes, checked ?? changed) }));
-}
-
-function setEdgeRange(design: Design, args: SetRangeArgs) {
-  const edge = design.edges.get(args.id);
-  if (edge === undefined) return rejectUnknownId("edges", args.id);
-  const ranges = changedRanges(edge.ranges, args);
-  const changed: DesignEdge = ranges === null ? omit(edge, "ranges") : { ...confirmGuesses(edge, [args.key]), ranges };
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "edges", args.id);
-  const checked = checkRecord(edgeSchema, changed, path, errors);
-  checkEdgeRanges({ path, fields: { ...changed } }, errors);
-  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? changed) }));
-}
-
-function setJourneyRange(design: Design, args: SetRangeArgs) {
-  const journey = design.journeys.get(args.id);
-  if (journey === undefined) return rejectUnknownId("journeys", args.id);
-  const changed: Journey =
-    args.range === undefined ? omit(journey, "ranges") : { ...journey, ranges: { [args.key]: args.range } };
-  const errors = new ValidationErrorList();
-  const path = recordPath(design, "journeys", args.id);
-  const checked = checkRecord(journeySchema, changed, path, errors);
-  checkJourneyRanges({ path, fields: { ...changed } }, errors);
-  return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? changed) }));
-}

@@ -1,8 +1,8 @@
 import { succeed } from "#src/core/util/result.ts";
-import type { Annotation, Color, Command, DesignNode, Table } from "../document.ts";
-import { ValidationErrorList } from "../file/validation-error.ts";
+import type { Color, Command, DesignNode, Table } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { applyIfValid, type CommandResult, omit, put, rejectUnknownId } from "./command-result.ts";
+import { canvasItem } from "../queries.ts";
+import { applyEach, mapRecords, rejectUnknownId, withField } from "./command-result.ts";
 import { setSettings } from "./setting-commands.ts";
 
 /** Sets the highlight color of nodes and the color of annotations. Null clears the color. */
@@ -10,18 +10,14 @@ export const setHighlight: Command<{ readonly ids: Iterable<string>; readonly co
   design,
   { ids, color },
 ) => {
-  let { nodes, annotations } = design;
-  for (const id of ids) {
-    const node = nodes.get(id);
-    const annotation = annotations.get(id);
-    if (node !== undefined && node.highlight !== (color ?? undefined)) {
-      nodes = put(nodes, color === null ? omit(node, "highlight") : { ...node, highlight: color });
-    } else if (annotation !== undefined && annotation.colour !== (color ?? undefined)) {
-      annotations = put(annotations, color === null ? omit(annotation, "colour") : { ...annotation, colour: color });
-    } else if (node === undefined && annotation === undefined) return rejectUnknownId("nodes", id);
-  }
-  const isSame = nodes === design.nodes && annotations === design.annotations;
-  return applyIfValid(new ValidationErrorList(), () => (isSame ? design : { ...design, nodes, annotations }));
+  const selected = new Set(ids);
+  const unknown = [...selected].find((id) => canvasItem(design, id) === undefined);
+  if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
+  const nodes = setOnSelected(design.nodes, selected, "highlight", color ?? undefined);
+  const annotations = setOnSelected(design.annotations, selected, "colour", color ?? undefined);
+  return succeed(
+    nodes === design.nodes && annotations === design.annotations ? design : { ...design, nodes, annotations },
+  );
 };
 
 /** The color and settings copied from a node. */
@@ -38,13 +34,12 @@ export interface PasteStyleArgs {
 /** Applies the copied color to nodes and annotations. Nodes of the same kind also get the copied settings. */
 export const pasteStyle: Command<PasteStyleArgs> = (design, { ids, style, kinds }) => {
   const all = [...ids];
-  let outcome: CommandResult = setHighlight(design, { ids: all, color: style.color });
-  for (const id of all) {
-    if (!outcome.ok) return outcome;
-    if (outcome.value.nodes.get(id)?.kind !== style.kind || style.kind === undefined) continue;
-    outcome = setSettings(outcome.value, { id, settings: style.settings ?? {}, kinds });
-  }
-  return outcome;
+  const colored = setHighlight(design, { ids: all, color: style.color });
+  if (!colored.ok || style.kind === undefined) return colored;
+  const sameKind = all.filter((id) => design.nodes.get(id)?.kind === style.kind);
+  return applyEach(colored.value, sameKind, (changed, id) =>
+    setSettings(changed, { id, settings: style.settings ?? {}, kinds }),
+  );
 };
 
 export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLocked: boolean }> = (
@@ -52,16 +47,8 @@ export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLo
   { ids, isLocked },
 ) => {
   const selected = new Set(ids);
-  const nodes = updateSelected(
-    design.nodes,
-    selected,
-    (node): DesignNode => (isLocked ? { ...node, locked: true } : omit(node, "locked")),
-  );
-  const annotations = updateSelected(
-    design.annotations,
-    selected,
-    (item): Annotation => (isLocked ? { ...item, locked: true } : omit(item, "locked")),
-  );
+  const nodes = setOnSelected(design.nodes, selected, "locked", isLocked || undefined);
+  const annotations = setOnSelected(design.annotations, selected, "locked", isLocked || undefined);
   return succeed({ ...design, nodes, annotations });
 };
 
@@ -76,15 +63,6 @@ export const reorderItems: Command<{ readonly ids: readonly string[]; readonly t
     annotations: reorderTable(design.annotations, selected, to),
   });
 };
-
-function updateSelected<Item>(
-  table: Table<Item>,
-  selected: ReadonlySet<string>,
-  change: (item: Item) => Item,
-): Table<Item> {
-  if (![...selected].some((id) => table.has(id))) return table;
-  return new Map([...table].map(([id, item]) => [id, selected.has(id) ? change(item) : item]));
-}
 
 function reorderTable<Item>(table: Table<Item>, selected: ReadonlySet<string>, to: Layer): Table<Item> {
   const rows = [...table];
@@ -102,4 +80,15 @@ function reorderTable<Item>(table: Table<Item>, selected: ReadonlySet<string>, t
     ordered[index] = before;
   }
   return new Map(to === "forward" ? ordered.toReversed() : ordered);
+}
+
+function setOnSelected<Item extends object, Key extends keyof Item>(
+  table: Table<Item>,
+  selected: ReadonlySet<string>,
+  key: Key,
+  value: Item[Key] | undefined,
+): Table<Item> {
+  return mapRecords(table, (item, id) =>
+    selected.has(id) && item[key] !== value ? withField(item, key, value) : item,
+  );
 }

@@ -1,13 +1,14 @@
-import { ascending, descending, unique } from "#src/core/util/collections.ts";
+import { descending, minBy, unique } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode } from "../document.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
-import { type Box, centerOf, containsPoint } from "../geometry/box.ts";
+import { areaOf, type Box, centerOf, containsBox, containsPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { containerPadding } from "../node-sizes.ts";
-import { absolutePosition, ancestorsOf, childrenOf, descendantsOf } from "../queries.ts";
-import { put } from "./command-result.ts";
+import { ancestorsOf, childrenOf, descendantsOf, positionIn } from "../queries.ts";
+import { withRecord } from "./edit-record.ts";
 import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
@@ -25,7 +26,7 @@ export interface UpdateContainmentArgs {
  * resized container adopts the nodes it covers and releases the rest. A container grows if a child crosses its border.
  */
 export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids, kinds }) => {
-  const boxes = boxesOf(design, kinds);
+  const boxes = itemBoxesOf(design, kinds.isContainer);
   const selected = ids.filter((id) => design.nodes.has(id));
   const selectedIds = new Set(selected);
   // Adding or resizing a container can change the parent of any other node, so check them all.
@@ -44,7 +45,7 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (!selectedIds.has(id) && !selectedIds.has(parentId ?? "") && !selectedIds.has(node.parent ?? "")) continue;
     // A card that's dropped on a component must not swallow it.
     if (!selectedIds.has(id) && next.nodes.get(parentId ?? "")?.collapsed === true) continue;
-    next = { ...next, nodes: put(next.nodes, reparentItem(next, node, parentId)) };
+    next = withRecord(next, "nodes", reparentItem(next, node, parentId));
     reparented.add(id);
   }
   const annotations = new Map(next.annotations);
@@ -77,10 +78,6 @@ export const resizeAndAdopt: Command<ResizeArgs & { readonly kinds: KindDirector
   return result.ok ? updateContainment(result.value, { ids: [args.id], kinds }) : result;
 };
 
-function boxesOf(design: Design, kinds: KindDirectory): ReadonlyMap<string, Box> {
-  return itemBoxesOf(design, (kind) => kinds.isContainer(kind));
-}
-
 function findContainerAt(
   design: Design,
   boxes: ReadonlyMap<string, Box>,
@@ -99,11 +96,8 @@ function findContainerAt(
     return isLargeEnough && !inside.has(other) && kinds.isContainer(kind) && containsPoint(area, center);
   };
   const candidates = [...design.nodes.values()].filter(canContain);
-  const smallest = candidates.sort(ascending((item) => areaOf(boxes.get(item.id))))[0];
-  return smallest?.id ?? null;
+  return minBy(candidates, (item) => areaOf(required(boxes.get(item.id), "the container's box")))?.id ?? null;
 }
-
-const areaOf = (box: Box | undefined): number => (box === undefined ? 0 : box.width * box.height);
 
 /** Grows containers to enclose their children, innermost first. Never shrinks a container. */
 function growAncestors(design: Design, ids: readonly string[], kinds: KindDirectory): Design {
@@ -115,17 +109,12 @@ function growAncestors(design: Design, ids: readonly string[], kinds: KindDirect
 }
 
 function growToFitChildren(design: Design, id: string, kinds: KindDirectory): Design {
-  const boxes = boxesOf(design, kinds);
+  const boxes = itemBoxesOf(design, kinds.isContainer);
   const containerBox = boxes.get(id);
   const inside = childrenOf(design, id).flatMap((child) => boxes.get(child.id) ?? []);
-  const overflows = (box: Box) =>
-    containerBox !== undefined &&
-    (box.x < containerBox.x ||
-      box.y < containerBox.y ||
-      box.x + box.width > containerBox.x + containerBox.width ||
-      box.y + box.height > containerBox.y + containerBox.height);
-  const overflowing = inside.filter(overflows);
-  if (containerBox === undefined || overflowing.length === 0) return design;
+  if (containerBox === undefined) return design;
+  const overflowing = inside.filter((box) => !containsBox(containerBox, box));
+  if (overflowing.length === 0) return design;
   return setContainerBounds(design, id, boundingBoxOf([containerBox, ...overflowing.map(withContainerPadding)]));
 }
 
@@ -140,9 +129,7 @@ export function withContainerPadding({ x, y, width, height }: Box): Box {
 
 /** Sets a container's absolute bounds and preserves the absolute positions of its contents. */
 function setContainerBounds(design: Design, id: string, { x, y, width, height }: Box): Design {
-  const parent = design.nodes.get(id)?.parent;
-  const origin = parent === undefined ? null : absolutePosition(design, parent);
-  const position = { x: x - (origin?.x ?? 0), y: y - (origin?.y ?? 0) };
+  const position = positionIn(design, design.nodes.get(id)?.parent, { x, y });
   const outcome = resizeContainer(design, { id, size: { width, height }, position });
   return outcome.ok ? outcome.value : design;
 }

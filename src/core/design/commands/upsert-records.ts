@@ -1,15 +1,17 @@
-import type { GenericSchema } from "valibot";
-import { annotationSchema, edgeSchema, journeySchema, nodeSchema, pricesSchema } from "../design-schema.ts";
+import { pricesSchema } from "../design-schema.ts";
 import type { Annotation, Command, Design, DesignEdge, DesignNode, Journey, Table } from "../document.ts";
-import { checkAnnotation } from "../file/check-annotations.ts";
+import { canvasTables } from "../document.ts";
 import { checkId } from "../file/check-id.ts";
-import { checkArrivals, checkEdgeSettings, checkKind } from "../file/check-references.ts";
-import { type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
+import { checkArrivals } from "../file/check-references.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
 import { requirementsSchema } from "../requirements.ts";
-import { applyIfValid, checkContainer, checkRecord } from "./command-result.ts";
+import { applyIfValid, checkRecord } from "./command-result.ts";
+import type { Identified, ParsedRecord } from "./edit-record.ts";
+import { recordSchemas, tableOf } from "./edit-record.ts";
+import { annotationCheck, edgeCheck, nodeCheck } from "./record-checks.ts";
 
 /** Complete records. Each is added, or replaces the existing record with the same ID. */
 export interface RecordBatch extends Partial<Pick<Design, "requirements" | "prices">> {
@@ -31,54 +33,40 @@ export const upsertRecords: Command<{ readonly records: RecordBatch; readonly ki
       requirements: checkRecord(requirementsSchema, records.requirements, ["requirements"], errors) ?? {},
     }),
     ...(records.prices && pricesField(checkRecord(pricesSchema, records.prices, ["prices"], errors) ?? {})),
-    nodes: upsertTable(design, "nodes", records.nodes, nodeSchema, errors),
-    edges: upsertTable(design, "edges", records.edges, edgeSchema, errors),
-    journeys: upsertTable(design, "journeys", records.journeys, journeySchema, errors),
-    annotations: upsertTable(design, "annotations", records.annotations, annotationSchema, errors),
+    nodes: upsertTable(design, "nodes", records.nodes, errors),
+    edges: upsertTable(design, "edges", records.edges, errors),
+    journeys: upsertTable(design, "journeys", records.journeys, errors),
+    annotations: upsertTable(design, "annotations", records.annotations, errors),
   };
-  const { nodes, journeys, annotations } = changed;
-  for (const { path, fields } of withPaths("nodes", records.nodes)) {
-    checkKind({ path, fields: { ...fields } }, kinds, errors);
-    checkContainer(changed, fields.parent, kinds, [...path, "parent"], errors);
-  }
-  for (const { path, fields } of withPaths("edges", records.edges)) {
-    checkId(fields.source, [...path, "source"], nodes, "node", errors);
-    checkId(fields.target, [...path, "target"], nodes, "node", errors);
-    checkEdgeSettings({ path, fields: { ...fields } }, nodes, journeys, errors);
-  }
+  for (const node of withPaths("nodes", records.nodes)) nodeCheck(changed, kinds)(node, errors);
+  for (const edge of withPaths("edges", records.edges)) edgeCheck(changed)(edge, errors);
   for (const { path, fields } of withPaths("journeys", records.journeys)) {
-    checkId(fields.source, [...path, "source"], nodes, "node", errors);
-    checkArrivals({ path, fields: { ...fields } }, errors);
+    checkId(fields.source, [...path, "source"], changed.nodes, "node", errors);
+    checkArrivals({ path, fields }, errors);
   }
-  for (const { path, fields } of withPaths("annotations", records.annotations)) {
-    checkContainer(changed, fields.parent, kinds, [...path, "parent"], errors);
-    checkAnnotation({ path, fields: { ...fields } }, nodes, annotations, errors);
-  }
+  for (const annotation of withPaths("annotations", records.annotations))
+    annotationCheck(changed, kinds)(annotation, errors);
   return applyIfValid(errors, () => changed);
 };
 
 type BatchTable = Exclude<keyof RecordBatch, "requirements" | "prices">;
 
 /** Pairs each record with its path in the batch, because a new record has no path in the design yet. */
-function withPaths<Item>(table: BatchTable, items: readonly Item[]) {
-  return items.map((fields, index): Omit<RawRecord, "fields"> & { readonly fields: Item } => ({
-    path: [table, index],
-    fields,
-  }));
+function withPaths<Item extends object>(table: BatchTable, items: readonly Item[]): ParsedRecord<Item>[] {
+  return items.map((item, index) => ({ path: [table, index], fields: item as ParsedRecord<Item>["fields"] }));
 }
 
-function upsertTable<Item extends { readonly id: string }>(
+function upsertTable<Name extends BatchTable>(
   design: Design,
-  table: BatchTable,
-  items: readonly Item[],
-  schema: GenericSchema<unknown, Item>,
+  table: Name,
+  items: readonly Identified<Name>[],
   errors: ValidationErrorList,
-): Table<Item> {
-  const before = design[table] as unknown as Table<Item>;
+): Table<Identified<Name>> {
+  const before = tableOf(design, table);
   if (items.length === 0) return before;
   const after = new Map(before);
   for (const { path, fields } of withPaths(table, items)) {
-    after.set(fields.id, checkRecord(schema, fields, path, errors) ?? fields);
+    after.set(fields.id, checkRecord(recordSchemas[table], fields, path, errors) ?? fields);
     const isTaken =
       table !== "journeys" && canvasTables.some((other) => other !== table && design[other].has(fields.id));
     if (!isTaken) continue;
@@ -91,5 +79,3 @@ function upsertTable<Item extends { readonly id: string }>(
   }
   return after;
 }
-
-const canvasTables = ["nodes", "edges", "annotations"] as const;

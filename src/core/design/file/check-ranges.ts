@@ -1,7 +1,7 @@
-import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { isPlainRecord } from "../json-value.ts";
+import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { checkRangeBound, edgeNumberOf, edgeNumberSettings, isValidEdgeSetting } from "../ranges.ts";
+import { expectedKey } from "./check-shape.ts";
 import { type Path, quote, type RawRecord, type ValidationErrorList } from "./validation-error.ts";
 
 interface RangeRules {
@@ -57,10 +57,6 @@ export function checkJourneyRanges(journey: RawRecord, errors: ValidationErrorLi
   );
 }
 
-function ownField(fields: Readonly<Record<string, unknown>>, key: string): unknown {
-  return Object.hasOwn(fields, key) ? fields[key] : undefined;
-}
-
 function checkRanges(record: RawRecord, rules: RangeRules, errors: ValidationErrorList): void {
   const ranges = ownField(record.fields, "ranges");
   if (!isPlainRecord(ranges)) return;
@@ -68,15 +64,11 @@ function checkRanges(record: RawRecord, rules: RangeRules, errors: ValidationErr
     const path = [...record.path, "ranges", name];
     const value = rules.numberOf(name);
     if (value === undefined) {
-      const suggestion = findClosestMatch(name, rules.numericSettings);
       errors.add({
         code: "unknown-key",
         path,
         message: `${quote(name)} doesn't support a range.`,
-        expected:
-          suggestion === null
-            ? `one of ${rules.numericSettings.map((known) => `"${known}"`).join(", ")}`
-            : quote(suggestion),
+        expected: expectedKey(name, rules.numericSettings),
         atKey: true,
       });
     } else if (Array.isArray(range)) {

@@ -2,7 +2,7 @@ import { safeParse } from "valibot";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { parseZoneId } from "../ids.ts";
-import { isPlainRecord } from "../json-value.ts";
+import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type LinkedTable, optionalLinks } from "../optional-links.ts";
 import { routeSchema } from "../route.ts";
@@ -93,23 +93,18 @@ export function checkLinks(
 }
 
 function recordsOf(file: Readonly<Record<string, unknown>>, table: string): RawRecord[] {
-  const rows: unknown = Object.hasOwn(file, table) ? file[table] : undefined;
+  const rows: unknown = ownField(file, table);
   if (!Array.isArray(rows)) return [];
   return rows.flatMap((fields: unknown, index) => (isPlainRecord(fields) ? [{ path: [table, index], fields }] : []));
 }
 
 function textField(record: RawRecord, key: string): string | null {
-  const value = Object.hasOwn(record.fields, key) ? record.fields[key] : undefined;
+  const value = ownField(record.fields, key);
   return typeof value === "string" ? value : null;
 }
 
 function idsOf(records: readonly RawRecord[]): Set<string> {
-  const ids = new Set<string>();
-  for (const record of records) {
-    const id = textField(record, "id");
-    if (id !== null) ids.add(id);
-  }
-  return ids;
+  return new Set(records.flatMap((record) => textField(record, "id") ?? []));
 }
 
 function checkUnique(records: readonly RawRecord[], recordType: string, errors: ValidationErrorList): void {
@@ -170,7 +165,7 @@ export function checkArrivals(journey: RawRecord, errors: ValidationErrorList): 
 }
 
 function checkPattern(journey: RawRecord, errors: ValidationErrorList): void {
-  const arrivals = Object.hasOwn(journey.fields, "arrivals") ? journey.fields["arrivals"] : undefined;
+  const arrivals = ownField(journey.fields, "arrivals");
   if (!isPlainRecord(arrivals)) return;
   const path = [...journey.path, "arrivals"];
   const { pattern, burstFactor, burstShare, timesMs, periodMs } = arrivals;
@@ -258,14 +253,14 @@ function checkParents(
     const id = textField(node, "id");
     if (id !== null) byId.set(id, node);
   }
-  const ids = new Set(byId.keys());
+
   for (const record of [...nodes, ...annotations]) {
     const parent = textField(record, "parent");
     if (parent === null) continue;
     const path = [...record.path, "parent"];
     const parentNode = byId.get(parent);
     if (parentNode === undefined) {
-      checkId(parent, path, ids, "node", errors);
+      checkId(parent, path, byId, "node", errors);
       continue;
     }
     const kind = textField(parentNode, "kind");
@@ -313,12 +308,12 @@ export function checkEdgeSettings(
   journeyIds: IdLookup,
   errors: ValidationErrorList,
 ): void {
-  const settings = Object.hasOwn(edge.fields, "settings") ? edge.fields["settings"] : undefined;
+  const settings = ownField(edge.fields, "settings");
   if (!isPlainRecord(settings)) return;
   const path = [...edge.path, "settings"];
   checkReference({ path, fields: settings }, "of", nodeIds, "node", errors);
   for (const name of settingsByJourney) {
-    const amounts = Object.hasOwn(settings, name) ? settings[name] : undefined;
+    const amounts = ownField(settings, name);
     if (!isPlainRecord(amounts)) continue;
     for (const journey of Object.keys(amounts))
       checkId(journey, [...path, name, journey], journeyIds, "journey", errors);
@@ -345,7 +340,7 @@ export function checkScenario(
 
 /** A `traffic` effect has no target, and the analysis checks its journey. Any other effect targets a node or an edge. */
 function checkEffects(scenario: RawRecord, targets: IdLookup, errors: ValidationErrorList): void {
-  const effects = Object.hasOwn(scenario.fields, "effects") ? scenario.fields["effects"] : undefined;
+  const effects = ownField(scenario.fields, "effects");
   if (!Array.isArray(effects)) return;
   effects.forEach((fields: unknown, index) => {
     if (!isPlainRecord(fields)) return;
@@ -370,7 +365,7 @@ function checkEffects(scenario: RawRecord, targets: IdLookup, errors: Validation
     // A zone outage stays valid while the zone count changes. The analysis reports a zone that doesn't exist.
     if (type === "down" && parseZoneId(textField(effect, "target") ?? "") !== null) return;
     checkReference(effect, "target", targets, "node or edge", errors);
-    const amount = Object.hasOwn(fields, "amount") ? fields["amount"] : undefined;
+    const amount = ownField(fields, "amount");
     if (type === "errors" && typeof amount === "number" && amount > 1) {
       const message = `"amount" is ${amount}.`;
       errors.add({ code: "bad-value", path: [...effect.path, "amount"], message, expected: "a number from 0 to 1" });

@@ -25,10 +25,7 @@ export function checkShape<Output>(
 }
 
 function addIssue(issue: v.BaseIssue<unknown>, base: Path, errors: ValidationErrorList): void {
-  const path: (string | number)[] = [...base];
-  for (const step of issue.path ?? []) {
-    path.push(typeof step.key === "number" ? step.key : String(step.key));
-  }
+  const path = [...base, ...(issue.path ?? []).map(({ key }) => (typeof key === "number" ? key : String(key)))];
   errors.add({ ...codeAndMessage(issue, path), path, expected: issue.message });
 }
 
@@ -80,7 +77,7 @@ function addUnknownKeys(schema: unknown, value: unknown, path: Path, errors: Val
   return found;
 }
 
-function expectedKey(key: string, known: readonly string[]): string {
+export function expectedKey(key: string, known: readonly string[]): string {
   const suggestion = findClosestMatch(key, known);
   return suggestion === null ? `one of ${known.map((name) => `"${name}"`).join(", ")}` : `"${suggestion}"`;
 }

@@ -1,5 +1,5 @@
 import { checksum } from "#src/core/util/checksum.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, indexById, unique } from "#src/core/util/collections.ts";
 import type { Design, DesignImage } from "../document.ts";
 
 /** Base64 image data by image reference. */
@@ -29,7 +29,7 @@ export function toImageRef(image: DesignImage): DesignImage {
 /** Replaces the data of every image in the design with a reference. */
 export function replaceImagesWithRefs(design: Design): Design {
   if (design.images.size === 0) return design;
-  return { ...design, images: new Map([...design.images].map(([id, image]) => [id, toImageRef(image)])) };
+  return { ...design, images: indexById([...design.images.values()].map(toImageRef)) };
 }
 
 /** Maps references to image data. Skips images that contain only a reference. */

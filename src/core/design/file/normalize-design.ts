@@ -1,7 +1,7 @@
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { isPlainRecord } from "../json-value.ts";
+import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { edgeNumberSettings } from "../ranges.ts";
 import { requirementFields } from "../requirements.ts";
@@ -138,7 +138,7 @@ class DesignNormalizer {
   }
 
   #kind(node: Fields, path: Path): Fields {
-    const kind = Object.hasOwn(node, "kind") ? node["kind"] : undefined;
+    const kind = ownField(node, "kind");
     if (typeof kind !== "string" || this.#kinds.has(kind)) return node;
     const [resolved, other] = this.#kinds.findByAlias(kind);
     if (resolved === undefined || other !== undefined) return node;

@@ -30,6 +30,11 @@ interface TextPosition {
 }
 
 /** The text to parse, with a mapping from its offsets to positions in the original input. */
+interface LocatedError {
+  readonly validationError: ValidationError;
+  readonly offset: number;
+}
+
 interface Source {
   readonly text: string;
   readonly positionAt: (offset: number) => TextPosition;
@@ -142,7 +147,7 @@ function scanTokens(
   text: string,
   bounds: TextLimits,
 ): {
-  readonly exceededLimit: { readonly validationError: ValidationError; readonly offset: number } | null;
+  readonly exceededLimit: LocatedError | null;
   readonly hasDuplicateKeys: boolean;
 } {
   const scanner = createScanner(text, true);
@@ -242,8 +247,8 @@ const expectedByErrorCode: ReadonlyMap<number, string> = new Map([
   [16, "an escape sequence instead of a control character"],
 ]);
 
-function findDuplicateKeys(root: Node): { readonly validationError: ValidationError; readonly offset: number }[] {
-  const found: { readonly validationError: ValidationError; readonly offset: number }[] = [];
+function findDuplicateKeys(root: Node): LocatedError[] {
+  const found: LocatedError[] = [];
   const visit = (node: Node, path: Path): void => {
     if (node.type === "array") node.children?.forEach((child, index) => void visit(child, [...path, index]));
     if (node.type !== "object") return;

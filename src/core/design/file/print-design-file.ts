@@ -1,6 +1,8 @@
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { metadataField } from "../design-metadata.ts";
 import { currentVersion, designFileSchema } from "../design-schema.ts";
-import type { Design, JsonValue, Table } from "../document.ts";
+import type { Design, JsonValue } from "../document.ts";
+import { forEachTable } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { pricesField } from "../prices.ts";
 import { canonicalize } from "./canonical.ts";
@@ -23,29 +25,17 @@ export function printDesignFile(design: Design): string {
 export function designToValue(design: Design): Readonly<Record<string, JsonValue>> {
   const value = canonicalize(
     {
-      ...(design.$schema === undefined ? {} : { $schema: design.$schema }),
+      $schema: design.$schema,
       format: "plimsoll",
       version: currentVersion,
       name: design.name,
       ...metadataField(design.about),
-      ...(Object.keys(design.requirements).length === 0 ? {} : { requirements: design.requirements }),
+      requirements: nonEmpty(design.requirements),
       ...pricesField(design.prices),
-      ...rows("journeys", design.journeys),
-      ...rows("nodes", design.nodes),
-      ...rows("edges", design.edges),
-      ...rows("annotations", design.annotations),
-      ...rows("scenarios", design.scenarios),
-      ...rows("decisions", design.decisions),
-      ...rows("entities", design.entities),
-      ...rows("endpoints", design.endpoints),
-      ...rows("images", design.images),
+      ...forEachTable((name) => nonEmpty([...design[name].values()])),
     },
     designFileSchema,
   );
   if (!isPlainRecord(value)) throw new Error("The serialized design is not an object");
   return value;
-}
-
-function rows(name: string, table: Table<object>): Record<string, object[]> {
-  return table.size === 0 ? {} : { [name]: [...table.values()] };
 }

@@ -1,8 +1,11 @@
-import { indexById } from "#src/core/util/collections.ts";
+import { definedFields, indexById } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { metadataField } from "../design-metadata.ts";
 import { type DesignFile, designFileSchema } from "../design-schema.ts";
-import type { Design, ParseWarning, Problem, Table } from "../document.ts";
+import type { Design, ParseWarning, Problem, TableName } from "../document.ts";
+import { forEachTable } from "../document.ts";
 import { defaultDesignName } from "../empty-design.ts";
 import { scanValue } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
@@ -40,8 +43,11 @@ export function readDesignFile(text: string, kinds: KindDirectory, bounds: ReadL
     return fail(problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0)));
   }
   const { design, notes } = result.value;
-  const locatedWarnings = notes.map((warning): ParseWarning => ({ ...toParseWarning(warning), ...locate(warning) }));
-  const syntaxWarnings = extensions.length === 0 ? [] : [{ path: "$", message: describeExtensions(extensions) }];
+  const locatedWarnings = notes.map(
+    (warning): ParseWarning => ({ path: formatPath(warning.path), message: warning.message, ...locate(warning) }),
+  );
+  const syntaxWarnings =
+    extensions.length === 0 ? [] : [{ path: "$", message: `Accepted nonstandard JSON: ${joinWithAnd(extensions)}.` }];
   const all = [...syntaxWarnings, ...locatedWarnings];
   return all.length === 0 ? succeed(design) : { ...succeed(design), notes: all };
 }
@@ -53,16 +59,6 @@ export function readDesignFile(text: string, kinds: KindDirectory, bounds: ReadL
 export function readStoredDesign(text: string, kinds: KindDirectory): DesignReadResult {
   const unbounded = Number.POSITIVE_INFINITY;
   return readDesignFile(text, kinds, { textLength: unbounded, values: unbounded, isStored: true });
-}
-
-function toParseWarning({ path, message }: InputWarning): ParseWarning {
-  return { path: formatPath(path), message };
-}
-
-function describeExtensions(extensions: readonly string[]): string {
-  const [last = "", ...others] = [...extensions].reverse();
-  const list = others.length === 0 ? last : `${others.reverse().join(", ")}${others.length > 1 ? "," : ""} and ${last}`;
-  return `Accepted nonstandard JSON: ${list}.`;
 }
 
 /** Validates an already parsed value, such as a stored record or a worker message. */
@@ -90,8 +86,7 @@ function readValue(
   const file = checkShape(designFileSchema, value, [], errors);
   checkReferences(value, kinds, errors);
   if (errors.all.length > 0) return fail(errors.all);
-  if (file === null) throw new Error("Schema validation failed without reporting an error");
-  return succeed({ design: toDesign(file), notes: warnings });
+  return succeed({ design: toDesign(required(file, "the validated file")), notes: warnings });
 }
 
 /** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */
@@ -119,24 +114,13 @@ export function checkValueLimits(value: unknown, maxValues: number = limits.valu
 }
 
 function toDesign(file: DesignFile): Design {
+  const tables = forEachTable<unknown>((name) => indexById<{ readonly id: string }>(file[name] ?? []));
   return {
-    ...(file.$schema === undefined ? {} : { $schema: file.$schema }),
+    ...definedFields({ $schema: file.$schema }),
     name: file.name ?? defaultDesignName,
     ...metadataField(file.about),
     requirements: file.requirements ?? {},
     ...pricesField(file.prices),
-    journeys: tableOf(file.journeys),
-    nodes: tableOf(file.nodes),
-    edges: tableOf(file.edges),
-    annotations: tableOf(file.annotations),
-    scenarios: tableOf(file.scenarios),
-    decisions: tableOf(file.decisions),
-    entities: tableOf(file.entities),
-    endpoints: tableOf(file.endpoints),
-    images: tableOf(file.images),
+    ...(tables as Pick<Design, TableName>),
   };
-}
-
-function tableOf<Item extends { readonly id: string }>(items: readonly Item[] | undefined): Table<Item> {
-  return indexById(items ?? []);
 }

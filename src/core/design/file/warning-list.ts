@@ -28,11 +28,10 @@ export class WarningList {
     return [...this.#byMessage.values()].map(({ warning, count }) =>
       count === 1
         ? warning
-        : { ...warning, message: `${warning.message.replace(/\.$/, "")} (${formatOccurrences(count - 1)}).` },
+        : {
+            ...warning,
+            message: `${warning.message.replace(/\.$/, "")} (${formatQuantity(count - 1, "more occurrence")}).`,
+          },
     );
   }
-}
-
-function formatOccurrences(count: number): string {
-  return formatQuantity(count, "more occurrence");
 }

@@ -1,5 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Annotation } from "../document.ts";
+import type { Size } from "./box.ts";
 import { type Paragraph, wrapText } from "./wrap-text.ts";
 
 /** Font metrics for annotation text on the canvas and in exports, in canvas units. */
@@ -36,7 +37,7 @@ export const defaultAnnotationSize = {
 } as const;
 
 /** Returns an annotation's set or default size, with the height increased to fit its text. */
-export function annotationSize(annotation: Annotation): { readonly width: number; readonly height: number } {
+export function annotationSize(annotation: Annotation): Size {
   const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
   return { width, height: Math.max(height, annotationTextHeight(annotation, width)) };
 }

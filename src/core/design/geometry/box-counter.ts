@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import type { Box } from "./box.ts";
 import type { Area } from "./box-index.ts";
 import { countBefore, countUpTo } from "./sorted-search.ts";
@@ -46,9 +47,7 @@ interface Ranked {
 }
 
 function rankValues(values: readonly number[]): Ranked {
-  const order = new Uint32Array(
-    values.map((_, index) => index).sort((first, second) => (values[first] ?? 0) - (values[second] ?? 0)),
-  );
+  const order = new Uint32Array(values.map((_, index) => index).sort(ascending((item) => values[item] ?? 0)));
   const ranks = new Uint32Array(values.length);
   const sorted = new Float64Array(values.length);
   order.forEach((index, rank) => {

@@ -1,4 +1,5 @@
 import { appendTo } from "#src/core/util/collections.ts";
+import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 
 export interface Area {
@@ -77,4 +78,14 @@ function cellsOf({ left, right, top, bottom }: Area): readonly number[] | null {
     for (let row = firstRow; row <= lastRow; row++) keys.push(column * keyStride + row);
   }
   return keys;
+}
+
+/** Returns the area that a segment covers, with a margin on each side. */
+export function areaAround(from: Position, to: Position, margin: number): Area {
+  return {
+    left: Math.min(from.x, to.x) - margin,
+    right: Math.max(from.x, to.x) + margin,
+    top: Math.min(from.y, to.y) - margin,
+    bottom: Math.max(from.y, to.y) + margin,
+  };
 }

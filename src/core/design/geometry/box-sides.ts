@@ -1,4 +1,6 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Box } from "./box.ts";
 import { countBefore, countUpTo, indexesByDistance } from "./sorted-search.ts";
 
@@ -99,18 +101,11 @@ export function indexBoxSides(boxes: Iterable<Box>, axis: Axis): BoxSides {
 }
 
 function groupIntoBands(boxes: Iterable<Box>, axis: Axis, across: Axis): readonly Band[] {
-  const byEnds = new Map<string, { readonly span: Span; readonly across: Span[] }>();
-  for (const box of boxes) {
-    const span = spanOf(box, axis);
-    const key = `${span.low} ${span.high}`;
-    const band = byEnds.get(key);
-    if (band === undefined) byEnds.set(key, { span, across: [spanOf(box, across)] });
-    else band.across.push(spanOf(box, across));
-  }
-  return [...byEnds.values()].map(({ span, across: spans }) => ({
-    ...span,
-    lows: Float64Array.from(spans, ({ low }) => low).sort(),
-    highs: Float64Array.from(spans, ({ high }) => high).sort(),
+  const byEnds = groupBy(boxes, (box) => Object.values(spanOf(box, axis)).join(" "));
+  return [...byEnds.values()].map((same) => ({
+    ...spanOf(required(same[0], "a box"), axis),
+    lows: Float64Array.from(same, (box) => spanOf(box, across).low).sort(),
+    highs: Float64Array.from(same, (box) => spanOf(box, across).high).sort(),
   }));
 }
 

@@ -50,3 +50,60 @@ export function manhattanDistance(from: Position, to: Position): number {
 export function routeLength(points: readonly Position[]): number {
   return sumBy(points, (point, index) => manhattanDistance(points[Math.max(0, index - 1)] ?? point, point));
 }
+
+export const zeroPoint: Position = { x: 0, y: 0 };
+
+export function translate(point: Position, offset: Position): Position {
+  return { x: point.x + offset.x, y: point.y + offset.y };
+}
+
+export function offsetBetween(from: Position, to: Position): Position {
+  return { x: to.x - from.x, y: to.y - from.y };
+}
+
+export function roundPoint({ x, y }: Position): Position {
+  return { x: Math.round(x), y: Math.round(y) };
+}
+
+export function areaOf({ width, height }: Size): number {
+  return width * height;
+}
+
+export function containsBox(outer: Box, inner: Box): boolean {
+  return containsPoint(outer, inner) && containsPoint(outer, { x: inner.x + inner.width, y: inner.y + inner.height });
+}
+
+/** Returns the top-left corner of a box that has the given center. */
+export function topLeftOf(center: Position, { width, height }: Size): Position {
+  return { x: center.x - width / 2, y: center.y - height / 2 };
+}
+
+export function boxAround(center: Position, size: Size): Box {
+  return { ...topLeftOf(center, size), width: size.width, height: size.height };
+}
+
+/** Returns the box that has two points as opposite corners. */
+export function boxBetween(from: Position, to: Position): Box {
+  return {
+    x: Math.min(from.x, to.x),
+    y: Math.min(from.y, to.y),
+    width: Math.abs(to.x - from.x),
+    height: Math.abs(to.y - from.y),
+  };
+}
+
+export function pointBox({ x, y }: Position): Box {
+  return { x, y, width: 0, height: 0 };
+}
+
+export type LineSegment = readonly [from: Position, to: Position];
+
+export function segmentsAlong(points: readonly Position[]): LineSegment[] {
+  return points.slice(1).map((to, index) => [points[index] ?? to, to]);
+}
+
+/** Whether a box is less than `gap` away from a box of the given center and size. */
+export function overlapsCentered(box: Box, center: Position, size: Size, gap = 0): boolean {
+  const { x, y } = offsetBetween(center, centerOf(box));
+  return Math.abs(x) < (box.width + size.width) / 2 + gap && Math.abs(y) < (box.height + size.height) / 2 + gap;
+}

@@ -1,4 +1,5 @@
-import { appendTo, ascending } from "#src/core/util/collections.ts";
+import { appendTo, ascending, groupBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Axis } from "./box-sides.ts";
 import { isSameRoute, laneWidth, type MovableSegment, moveSegment, overlapTolerance } from "./movable-segments.ts";
 
@@ -14,8 +15,7 @@ const stripWidth = 32;
  */
 export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis): boolean {
   const stripOf = (at: number): number => Math.floor(at / stripWidth);
-  const strips = new Map<number, MovableSegment[]>();
-  for (const segment of segments) appendTo(strips, stripOf(segment.at), segment);
+  const strips = groupBy(segments, ({ at }) => stripOf(at));
   const findNeighbors = (segment: MovableSegment, from: number, to: number): readonly number[] => {
     const [low, high] = [segment.low - overlapTolerance, segment.high + overlapTolerance];
     const found: number[] = [];
@@ -49,7 +49,7 @@ function nearestFreePosition({ at, min, max }: MovableSegment, neighbors: readon
     for (let index = 1; index < bounds.length; index++) {
       const low = Math.max(min, (bounds[index - 1] ?? 0) + gap);
       const high = Math.min(max, (bounds[index] ?? 0) - gap);
-      const position = Math.min(high, Math.max(low, at));
+      const position = clamp(at, low, high);
       if (low <= high && Math.abs(position - at) < Math.abs(best - at)) best = position;
     }
     if (Number.isFinite(best)) return best;

@@ -1,5 +1,7 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { segmentsAlong } from "./box.ts";
 import { textWidth } from "./text-width.ts";
 
 export const titleInset = { x: 14, y: 8 } as const;
@@ -15,7 +17,7 @@ const largeTitleBottom = 30;
 /** Shrinks a large title that's too wide for its container. It leaves space for the icon and the collapse button. */
 export function fitTitleSize(containerWidth: number, title: string, size: number): number {
   const fitting = Math.floor((containerWidth - titleInset.x - 38) / (1 + textWidth(title, 1, 600)));
-  return Math.min(size, Math.max(titleSizes.medium, fitting));
+  return clamp(fitting, titleSizes.medium, size);
 }
 
 /** Extends a title's box to include the square risk badge that follows it. A large title has no badge. */
@@ -52,9 +54,7 @@ export function titleBox(container: Box, title: string, size: number, routes: It
 function crossingsOf({ y, height }: Box, routes: Iterable<readonly Position[]>) {
   const blockedSpans: (readonly [from: number, to: number])[] = [];
   for (const points of routes)
-    for (let index = 1; index < points.length; index += 1) {
-      const [from, to] = [points[index - 1], points[index]];
-      if (from === undefined || to === undefined) continue;
+    for (const [from, to] of segmentsAlong(points)) {
       const isThrough = Math.min(from.y, to.y) < y + height + gap / 2 && Math.max(from.y, to.y) > y - gap / 2;
       if (isThrough) blockedSpans.push([Math.min(from.x, to.x) - gap, Math.max(from.x, to.x) + gap]);
     }

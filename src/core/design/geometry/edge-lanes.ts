@@ -1,4 +1,4 @@
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
 import { clearOverlaps } from "./clear-overlaps.ts";
 import {
@@ -59,11 +59,7 @@ function positionAwayFromBoxes({ at, min, max, isPinned }: MovableSegment, axis:
 
 /** Groups parallel segments that overlap or are too close together. */
 function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly MovableSegment[])[] {
-  const strips = new Map<number, number[]>();
-  for (const [index, { at }] of segments.entries()) {
-    const strip = Math.floor(at / laneWidth);
-    appendTo(strips, strip, index);
-  }
+  const strips = groupBy(segments.keys(), (index) => Math.floor((segments[index]?.at ?? 0) / laneWidth));
   const parent = segments.map((_, index) => index);
   const rootOf = (index: number): number => {
     let root = index;
@@ -113,7 +109,7 @@ function assignLanes(bundle: readonly MovableSegment[], axis: Axis): void {
   }
   const widest = furthest.at(-1) ?? 0;
   if (widest === 0) return;
-  const min = Math.max(...ordered.map((segment) => segment.min));
+  const min = maxOf(ordered, (segment) => segment.min);
   const max = Math.min(...ordered.map((segment) => segment.max));
   const width = Math.max(3, Math.min(laneWidth, (max - min) / widest));
   const mean = sumBy(ordered, ({ at }) => at) / ordered.length;

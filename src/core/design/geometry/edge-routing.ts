@@ -1,8 +1,8 @@
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, maxBy, unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import { arrowSize, shortenEnd } from "./arrow-heads.ts";
 import type { Box } from "./box.ts";
-import { manhattanDistance, midpointOf } from "./box.ts";
+import { manhattanDistance, midpointOf, segmentsAlong, zeroPoint } from "./box.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import {
   assignSides,
@@ -117,19 +117,8 @@ function removeCollinearPoints(points: readonly Position[]): Position[] {
 }
 
 function longestSegmentMidpoint(points: readonly Position[]): Position {
-  let middle: Position = points[0] ?? { x: 0, y: 0 };
-  let longest = -1;
-  for (let index = 1; index < points.length; index++) {
-    const from = points[index - 1];
-    const to = points[index];
-    if (from === undefined || to === undefined) continue;
-    const length = manhattanDistance(from, to);
-    if (length > longest) {
-      longest = length;
-      middle = midpointOf(from, to);
-    }
-  }
-  return middle;
+  const longest = maxBy(segmentsAlong(points), (segment) => manhattanDistance(...segment));
+  return longest === undefined ? (points[0] ?? zeroPoint) : midpointOf(...longest);
 }
 
 /** SVG path of an edge's line, up to its arrowhead. It starts at the trunk, so that overlapping dashes are in step. */

@@ -1,12 +1,10 @@
 import { attachedItemId } from "../annotations.ts";
 import type { Annotation, Position } from "../document.ts";
-import type { Box } from "./box.ts";
-import { centerOf } from "./box.ts";
+import type { Box, LineSegment } from "./box.ts";
+import { centerOf, pointBox, translate } from "./box.ts";
 
 /** Gap between an arrow tip and its target, in canvas units. */
 const tipGap = 6;
-
-export type LineSegment = readonly [from: Position, to: Position];
 
 /**
  * Computes an arrow annotation's line between the borders of its attached items. `origin` is the arrow's position.
@@ -20,7 +18,7 @@ export function arrowSegment(
   const boxes = ends.map((end): Box | undefined => {
     const attachedId = attachedItemId(end);
     if (attachedId !== undefined) return boxOf(attachedId);
-    return "x" in end ? { x: origin.x + end.x, y: origin.y + end.y, width: 0, height: 0 } : undefined;
+    return "x" in end ? pointBox(translate(origin, end)) : undefined;
   });
   const [first, last] = boxes;
   if (first === undefined || last === undefined) return null;

@@ -1,4 +1,4 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
 import { textWidth } from "./text-width.ts";
 import { breakPolicies, wrapParagraph } from "./wrap-text.ts";
@@ -117,7 +117,7 @@ function splitGraphemes(text: string): readonly string[] {
 function shapeOf(lines: readonly string[], scale: number): LabelShape {
   return {
     lines,
-    width: scale * (Math.max(...lines.map((line) => textWidth(line, labelFont.size))) + 2 * labelFont.paddingX),
+    width: scale * (maxOf(lines, (line) => textWidth(line, labelFont.size)) + 2 * labelFont.paddingX),
     height: scale * (lines.length * labelFont.lineHeight + 2 * labelFont.paddingY),
     scale,
     isTruncated: lines.at(-1)?.endsWith("…") === true,

@@ -1,5 +1,4 @@
-import type { Box } from "./box.ts";
-import type { LineSegment } from "./free-arrow.ts";
+import type { Box, LineSegment } from "./box.ts";
 
 /** Preferred distance from a corner to the leader line. */
 const inset = 22;

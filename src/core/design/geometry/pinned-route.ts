@@ -1,7 +1,9 @@
+import { minBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import { centerOf, routeLength } from "./box.ts";
-import { type Area, intersectsArea } from "./box-index.ts";
+import { centerOf, expandBox, routeLength, segmentsAlong } from "./box.ts";
+import { areaAround, intersectsArea } from "./box-index.ts";
 import type { Axis } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
@@ -103,9 +105,7 @@ function chooseLanes(
       const points = pointsOf(chosen.with(index, at), exitAxis, ends);
       return countCrossings(points, ends, obstacles) * crossingPenalty + routeLength(points);
     };
-    const costs = choicesAt(index).map((at) => ({ at, cost: costOf(at) }));
-    const best = costs.reduce((cheapest, choice) => (choice.cost < cheapest.cost ? choice : cheapest));
-    chosen[index] = best.at;
+    chosen[index] = required(minBy(choicesAt(index), costOf), "a lane");
   }
   return chosen;
 }
@@ -125,29 +125,14 @@ function pointsOf(lanes: readonly number[], exitAxis: Axis, { start, end }: Pinn
 /** Counts how often a route crosses a node, including its own source and target. */
 function countCrossings(points: readonly Position[], { source, target }: PinnedEnds, { count }: Obstacles): number {
   let found = 0;
-  for (const [index, to] of points.entries()) {
-    const from = points[index - 1];
-    if (from === undefined) continue;
-    const area = areaOf(from, to, margin);
-    const segmentArea = areaOf(from, to, 0);
+  for (const [from, to] of segmentsAlong(points)) {
+    const area = areaAround(from, to, margin);
+    const segmentArea = areaAround(from, to, 0);
     for (const endBox of [source, target]) {
       if (intersectsArea(endBox, area)) found -= 1;
-      if (intersectsArea(inset(endBox), segmentArea)) found += 1;
+      if (intersectsArea(expandBox(endBox, -1), segmentArea)) found += 1;
     }
     found += count.within(area);
   }
   return found;
-}
-
-function areaOf(from: Position, to: Position, by: number): Area {
-  return {
-    left: Math.min(from.x, to.x) - by,
-    right: Math.max(from.x, to.x) + by,
-    top: Math.min(from.y, to.y) - by,
-    bottom: Math.max(from.y, to.y) + by,
-  };
-}
-
-function inset({ x, y, width, height }: Box): Box {
-  return { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
 }

@@ -1,7 +1,7 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import { manhattanDistance } from "./box.ts";
+import { boxAround, boxBetween, expandBox, manhattanDistance, segmentsAlong } from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
 import type { EdgeRoute } from "./edge-routing.ts";
@@ -94,7 +94,7 @@ export function placeLabels<Shape extends LabelSize>(
       let best = toBeat;
       for (const candidate of candidates) {
         if (best !== null && candidate.cost >= best.cost) continue;
-        const area = areaOf(boxAt(candidate.center, candidate.shape));
+        const area = areaOf(boxAround(candidate.center, candidate.shape));
         if (!occupied.isFree(area)) continue;
         const covered = countOtherEdges(area);
         if (covered > 0 && ifNoSpace === "leave-out") continue;
@@ -115,7 +115,7 @@ export function placeLabels<Shape extends LabelSize>(
       best ??= findSmallestOverlap(segments, shapes, (box) => occupied.findIntersecting(areaOf(box)));
     if (best === null) continue;
     placements.set(id, { center: best.center, shape: best.shape, anchor: best.anchor });
-    occupied.add(boxAt(best.center, best.shape));
+    occupied.add(boxAround(best.center, best.shape));
   }
   return placements;
 }
@@ -144,8 +144,7 @@ interface Segment {
 }
 
 function segmentsOf(points: readonly Position[], sharedEnd: EdgeRoute["sharedEnd"]): readonly Segment[] {
-  return points.slice(1).map((to, index) => {
-    const from = points[index] ?? to;
+  return segmentsAlong(points).map(([from, to], index) => {
     const isLast = index === points.length - 2;
     const head = isLast && sharedEnd !== "target" ? headLength : 0;
     const length = Math.max(0, manhattanDistance(from, to) - head);
@@ -233,7 +232,7 @@ function findSmallestOverlap<Shape extends LabelSize>(
     for (const fraction of fractions) {
       const center = pointAlong(segment, fraction * segment.length);
       for (const shape of shapes) {
-        const box = boxAt(center, shape);
+        const box = boxAround(center, shape);
         const cost = sumBy(covered(box), (other) => overlapArea(box, other));
         if (best === null || cost < best.cost) best = { center, shape, cost };
       }
@@ -249,17 +248,7 @@ function overlapArea(one: Box, other: Box): number {
 }
 
 function segmentBoxes(points: readonly Position[]): readonly Box[] {
-  return points.slice(1).flatMap((to, index) => {
-    const from = points[index];
-    if (from === undefined) return [];
-    const x = Math.min(from.x, to.x) - strokeWidth / 2;
-    const y = Math.min(from.y, to.y) - strokeWidth / 2;
-    return [{ x, y, width: Math.abs(to.x - from.x) + strokeWidth, height: Math.abs(to.y - from.y) + strokeWidth }];
-  });
-}
-
-function boxAt(center: Position, { width, height }: LabelSize): Box {
-  return { x: center.x - width / 2, y: center.y - height / 2, width, height };
+  return segmentsAlong(points).map(([from, to]) => expandBox(boxBetween(from, to), strokeWidth / 2));
 }
 
 function areaOf(box: Box): Area {

@@ -1,8 +1,8 @@
-import { unique } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import { routeLength } from "./box.ts";
-import { type Area, intersectsArea } from "./box-index.ts";
+import { routeLength, segmentsAlong } from "./box.ts";
+import { type Area, areaAround, intersectsArea } from "./box-index.ts";
 import type { Axis, SideQuery, Span } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
@@ -120,12 +120,7 @@ function routeAlong(
   if (countCrossings(direct, view) === 0) return direct;
   const first = start.x + stub;
   const last = end.x - stub;
-  const searchArea = {
-    left: Math.min(start.x, end.x) - searchMargin,
-    right: Math.max(start.x, end.x) + searchMargin,
-    top: Math.min(start.y, end.y) - searchMargin,
-    bottom: Math.max(start.y, end.y) + searchMargin,
-  };
+  const searchArea = areaAround(start, end, searchMargin);
   const turns = view.adjacentCoordinates("x", searchArea, {
     near: middle,
     within: { low: first, high: last },
@@ -192,17 +187,5 @@ function cheapest(
 /** Counts how often a route's segments intersect a box, including a small margin. */
 function countCrossings(points: readonly Position[], view: RoutingView): number {
   const margin = 4;
-  let count = 0;
-  for (let index = 1; index < points.length; index++) {
-    const from = points[index - 1];
-    const to = points[index];
-    if (from === undefined || to === undefined) continue;
-    count += view.countBoxesIn({
-      left: Math.min(from.x, to.x) - margin,
-      right: Math.max(from.x, to.x) + margin,
-      top: Math.min(from.y, to.y) - margin,
-      bottom: Math.max(from.y, to.y) + margin,
-    });
-  }
-  return count;
+  return sumBy(segmentsAlong(points), ([from, to]) => view.countBoxesIn(areaAround(from, to, margin)));
 }

@@ -1,13 +1,15 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { annotationSize } from "./annotation-text.ts";
-import type { Box } from "./box.ts";
+import type { Box, LineSegment } from "./box.ts";
+import { pointBox, zeroPoint } from "./box.ts";
 import { collapsedSize, collapsedViewOf } from "./collapsed-view.ts";
-import { arrowSegment, type LineSegment } from "./free-arrow.ts";
+import { arrowSegment } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
 
 /** The geometry of a diagram, in absolute canvas units. Items that a collapsed group hides have no box. */
@@ -35,8 +37,8 @@ export interface SceneAnnotation {
 }
 
 /** Computes the absolute bounds of all nodes and annotations. Nodes without a position get the grid layout. */
-export function sceneOf(design: Design, isContainer: (kind: string) => boolean): Scene {
-  const whole = withAllPositions(design, isContainer);
+export function sceneOf(design: Design, isContainer: IsContainer): Scene {
+  const whole = withPlacements(design, placeMissing(design, isContainer));
   const placed = collapsedViewOf(whole).design;
   const nodeBoxes = new Map<string, Box>();
   const containers: { id: string; box: Box; depth: number }[] = [];
@@ -67,10 +69,8 @@ export function sceneOf(design: Design, isContainer: (kind: string) => boolean):
         boxed === undefined || pinnedNodeBox === undefined ? null : noteLeaderLine(boxed.box, pinnedNodeBox);
       return boxed === undefined ? [] : [leaderLine === null ? boxed : { ...boxed, line: leaderLine }];
     }
-    const line = arrowSegment(annotation, absolutePosition(placed, annotation.id) ?? { x: 0, y: 0 }, boxOf);
-    return line === null
-      ? []
-      : [{ annotation, box: boundingBoxOf(line.map((at) => ({ ...at, width: 0, height: 0 }))), line }];
+    const line = arrowSegment(annotation, absolutePosition(placed, annotation.id) ?? zeroPoint, boxOf);
+    return line === null ? [] : [{ annotation, box: boundingBoxOf(line.map(pointBox)), line }];
   });
   return {
     design: whole,
@@ -110,10 +110,6 @@ function annotationBox(annotation: Annotation, at: Position): Box {
     }
   }
   return { x: at.x + left, y: at.y + top, width: right - left, height: bottom - top };
-}
-
-function withAllPositions(design: Design, isContainer: (kind: string) => boolean): Design {
-  return withPlacements(design, placeMissing(design, isContainer));
 }
 
 const canvasOrigin = { x: 0, y: 0, depth: -1 };

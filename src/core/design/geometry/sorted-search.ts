@@ -1,23 +1,13 @@
+import { firstInteger } from "#src/core/util/numbers.ts";
+
 /** Counts the elements of a sorted array that are less than `value`. */
 export function countBefore(sorted: Float64Array, value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle] ?? 0) < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstInteger(0, sorted.length, (index) => (sorted[index] ?? 0) >= value);
 }
 
 /** Counts the elements of a sorted array that are less than or equal to `value`. */
 export function countUpTo(sorted: Float64Array, value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle] ?? 0) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstInteger(0, sorted.length, (index) => (sorted[index] ?? 0) > value);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import type { Cell } from "./grid-graph.ts";
 
 /** A bounded grid of cards that can move several at once, and undo the last move. */
@@ -10,7 +11,7 @@ export class CellGrid {
 
   /** Shifts the cards, which must start at column and row 0, to leave `margin` free cells on each side. */
   constructor(cards: readonly Cell[], margin: number) {
-    this.side = Math.max(...cards.map(({ x, y }) => Math.max(x, y))) + 1 + 2 * margin;
+    this.side = maxOf(cards, ({ x, y }) => Math.max(x, y)) + 1 + 2 * margin;
     this.slots = new Array<Cell | null>(this.side * this.side).fill(null);
     for (const card of cards) this.put(card, card.x + margin, card.y + margin);
   }

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
 import { manhattanDistance } from "../geometry/box.ts";
@@ -33,7 +34,7 @@ export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<stri
   const pairs = drawn.flatMap((one) =>
     drawn
       .filter((other) => other !== one)
-      .sort((first, second) => manhattanDistance(one, first) - manhattanDistance(one, second))
+      .sort(ascending((item) => manhattanDistance(one, item)))
       .slice(0, neighborCount)
       .flatMap((other) => (["x", "y"] as const).map((axis) => preserveOrder(one, other, axis, tolerance[axis]))),
   );

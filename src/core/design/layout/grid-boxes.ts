@@ -1,11 +1,13 @@
 import { unique } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { labelShapes } from "../geometry/label-shapes.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, tightGaps } from "../node-sizes.ts";
 import { Cell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
-import { type IsContainer, minContainerWidth } from "./shown-size.ts";
+import { minContainerWidth } from "./shown-size.ts";
 
 /** A distance before and after an item on one axis. */
 interface Margin {
@@ -169,7 +171,7 @@ function spansOn(
     if (previous === undefined) track.start = track.before;
     else {
       // Edges turn halfway between two columns, which must be clear of the container borders.
-      const border = axis === "x" ? Math.min(3 * side, Math.max(previous.after, track.before)) : 0;
+      const border = axis === "x" ? clamp(track.before, previous.after, 3 * side) : 0;
       const clearance = Math.max(previous.after + track.before, 2 * border) + Math.round(0.6 * gap);
       track.start = previous.start + cell + Math.max(gap, clearance, minGaps[index - 1] ?? 0);
     }

@@ -1,4 +1,4 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { ascending, groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
 import { endpointsInLayoutOrder } from "../queries.ts";
 
@@ -87,7 +87,7 @@ export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, Gri
   };
   const linksByEnds = new Map<string, GridLink>();
   // A call decides the direction of a link, even if its reply comes first in the file.
-  const edges = [...design.edges.values()].sort((one, other) => Number(!!one.drawnOnly) - Number(!!other.drawnOnly));
+  const edges = [...design.edges.values()].sort(ascending((item) => Number(!!item.drawnOnly)));
   for (const edge of edges) {
     const [from, to] = endpointsInLayoutOrder(edge);
     const targets = cardsFor(to);

@@ -1,6 +1,7 @@
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import type { Design, Position } from "../document.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { defaultLayoutTarget, emptyContainerSize } from "../node-sizes.ts";
 import { annealCells, isSearchable } from "./anneal-cells.ts";
 import { assignDrawnCells } from "./drawn-cells.ts";
@@ -10,7 +11,7 @@ import { flowPreferences, sortInterchangeableCards } from "./grid-preferences.ts
 import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
 import { packBlocks } from "./pack-blocks.ts";
-import { type IsContainer, originIn, sizeAround } from "./shown-size.ts";
+import { originIn, sizeAround } from "./shown-size.ts";
 
 /** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
 export interface Placement {

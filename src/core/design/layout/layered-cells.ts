@@ -1,4 +1,4 @@
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { assignLayers } from "./assign-layers.ts";
 import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf, leafOf } from "./grid-graph.ts";
 
@@ -88,7 +88,7 @@ function placeLevel(
         item.low.y -= Math.round(excess / column.length - 0.01);
         band.add(item);
       }
-      x += Math.max(...column.map(({ item }) => sizeOf(item).x));
+      x += maxOf(column, ({ item }) => sizeOf(item).x);
     }
   }
   closeBand();

@@ -1,3 +1,4 @@
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Size } from "../geometry/box.ts";
 import { columnGap, defaultLayoutTarget, nodeSize, rowGap } from "../node-sizes.ts";
@@ -15,8 +16,8 @@ export function packBlocks<Block extends { readonly size: Size }>(
   const sorted = blocks.toSorted(
     ({ size: one }, { size: other }) => other.width * other.height - one.width * one.height,
   );
-  const widest = Math.max(0, ...blocks.map(({ size }) => size.width));
-  const area = blocks.reduce((sum, { size }) => sum + (size.width + columnGap) * (size.height + rowGap), 0);
+  const widest = maxOf(blocks, ({ size }) => size.width, 0);
+  const area = sumBy(blocks, ({ size }) => (size.width + columnGap) * (size.height + rowGap));
   const step = Math.max(nodeSize.width + columnGap, Math.sqrt(area) / 5);
   const costOf = ({ size: { width, height } }: Packing<Block>): number =>
     Math.max(1, width / target.width, height / target.height) + (width * height) / (20 * area);

@@ -1,11 +1,12 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import type { DesignNode, Position } from "../document.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import { zeroPoint } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { titleIconWidth, titleInset, titleSizes } from "../geometry/container-title.ts";
 import { textWidth } from "../geometry/text-width.ts";
+import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
-
-export type IsContainer = (kind: string) => boolean;
 
 /** Returns the size that a node takes up among its siblings. A collapsed container takes up one card. */
 export function shownSize(node: DesignNode, isContainer: IsContainer): Size {
@@ -21,7 +22,7 @@ export function minContainerWidth({ name = "" }: DesignNode): number {
 }
 
 export function originIn(container: DesignNode | null): Position {
-  return container === null ? { x: 0, y: 0 } : { x: containerPadding.side, y: containerPadding.top };
+  return container === null ? zeroPoint : { x: containerPadding.side, y: containerPadding.top };
 }
 
 /** Returns the size at which a container fits its title and the boxes inside it. It's never below `minSize`. */
@@ -29,6 +30,6 @@ export function sizeAround(container: DesignNode, boxes: readonly Box[], minSize
   const { side, bottom } = containerPadding;
   return {
     width: Math.max(minSize.width, minContainerWidth(container), ...boxes.map(({ x, width }) => x + width + side)),
-    height: Math.max(minSize.height, ...boxes.map(({ y, height }) => y + height + bottom)),
+    height: maxOf(boxes, ({ y, height }) => y + height + bottom, minSize.height),
   };
 }
