@@ -13,7 +13,7 @@ import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { indexById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
@@ -122,7 +122,7 @@ export function edgeLabelOf(design: Design, edge: DesignEdge, kindOf: KindOf, re
     labels.push(formatQuantity(settings.retries, "retry", "retries"));
   if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
   if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
-  return [name, ...labels.filter((label) => !isPartOfName(name, label))].filter((label) => label !== "").join(", ");
+  return joinNonEmpty([name, ...labels.filter((label) => !isPartOfName(name, label))], ", ");
 }
 
 /** A name such as "search 3%" already says "3% of requests". */

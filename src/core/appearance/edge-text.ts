@@ -6,7 +6,7 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { edgeUsesOf, isUnusedEdge, routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { edgeLabelOf, withHitRatio } from "./edge-appearance.ts";
 
 export interface EdgeText {
@@ -78,7 +78,7 @@ export function edgeTextOf(
   const isUnused = isUnusedEdge(design, edge, report);
   const label =
     isUnused || edge.drawnOnly === true
-      ? [edge.name, isUnused && "not in any journey"].filter(Boolean).join(", ")
+      ? joinNonEmpty([edge.name, isUnused && "not in any journey"], ", ")
       : edgeLabelOf(
           design,
           guesses.length === 0 ? routed : withoutGuesses(routed),

@@ -8,6 +8,7 @@ import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 
 /** Components with their neighbors, or everything that one journey reaches. A group stands for its members. */
 export type Focus = { readonly nodeIds: readonly string[] } | { readonly journeyId: string };
@@ -77,7 +78,7 @@ function reachedBy(design: Design, catalog: Catalog, journeyId: string, routing:
   const flowIn = (report: RoutingReport | null) => report?.journeys.find(({ id }) => id === journeyId)?.flow;
   const trace = (): RoutingReport | null => {
     const traced = traceRouting(design, catalog);
-    return traced.ok ? traced.value : null;
+    return valueOrNull(traced);
   };
   const flow = design.journeys.has(journeyId) ? (flowIn(routing) ?? flowIn(trace())) : undefined;
   const path = flow && journeySteps(flow);

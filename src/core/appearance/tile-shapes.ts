@@ -1,4 +1,5 @@
 import type { Category } from "#src/core/component-api/kind.ts";
+import type { Position } from "#src/core/design/document.ts";
 
 /** The categories that have their own color and tile shape. */
 export type CardCategory = "traffic" | "compute" | "data" | "cache" | "messaging" | "platform" | "external";
@@ -19,7 +20,7 @@ export interface TileShape {
   /** A line drawn inside the outline, such as the front edge of a cylinder's top. */
   readonly rim?: string;
   /** The visual center, where the glyph or logo goes. */
-  readonly center: { readonly x: number; readonly y: number };
+  readonly center: Position;
 }
 
 const middle = { x: 17, y: 17 };

@@ -5,6 +5,7 @@ import { applyEffects, type ScenarioState } from "#src/core/compile/scenario.ts"
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { nodeCaption } from "./node-appearance.ts";
 
 /** Caches the design with the what-if applied, because every component's caption needs it. */
@@ -21,7 +22,7 @@ export function whatIfCaption(
   if (whatIf.length === 0) return null;
   if (states.get(whatIf)?.design !== design) {
     const applied = applyEffects(baselineState(design), whatIf, catalog);
-    states.set(whatIf, { design, state: applied.ok ? applied.value : null });
+    states.set(whatIf, { design, state: valueOrNull(applied) });
   }
   const state = states.get(whatIf)?.state;
   if (state?.down.has(id) === true) return "unavailable";

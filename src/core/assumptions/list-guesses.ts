@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { componentGuesses } from "./component-guesses.ts";
 import { connectionGuess } from "./connection-guess.ts";
 import { type Guess, type GuessKey, guessId, guessTableOf, isMinor, isTraitGuess } from "./guess.ts";
@@ -38,7 +38,7 @@ export function findGuess(design: Design, report: Edges, { type, record }: Guess
   if (type === "rate") return rateGuesses(design).find((guess) => guess.record === record) ?? null;
   if (type === "connection") {
     const edge = design.edges.get(record);
-    const edgeReport = report?.edges.find(({ id }) => id === record);
+    const edgeReport = findById(report?.edges, record);
     return edge === undefined ? null : connectionGuess(design, edge, edgeReport);
   }
   const node = design.nodes.get(record);

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, joinNonEmpty } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { type Guess, guessId, isMinor, isTraitGuess, verdictNote } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
@@ -51,7 +51,7 @@ export function formatGuesses(
   const { rows, summary } = groupGuesses(guesses);
   const lines = rows.slice(0, maxRows).map(({ subject, label, effect, reason, changesVerdict }) => {
     const sentences = [`${subject}: ${label}`, effect, changesVerdict === true ? verdictNote : ""];
-    return `  ${sentences.filter((sentence) => sentence !== "").join(". ")}. ${reason}`;
+    return `  ${joinNonEmpty(sentences, ". ")}. ${reason}`;
   });
   return [
     ...(rows.length === 0 ? [] : ["Guessed traffic:", ...lines]),

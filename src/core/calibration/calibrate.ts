@@ -13,7 +13,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { definedFields, maxBy, unique } from "#src/core/util/collections.ts";
+import { ascending, definedFields, idsOf, maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareMeasurements, type MeasurementComparison } from "./compare-measurements.ts";
 import { intensityOf } from "./fit-capacity.ts";
@@ -84,7 +84,7 @@ export function calibrate(
   const measurements = request.measurements.map((each) => ({ ...definedFields({ instances }), ...each }));
   const all = measurements.map(measuredLoadOf);
   const usable = all.filter(({ refusal }) => refusal === null);
-  const loads = usable.toSorted((a, b) => intensityOf(a, usable) - intensityOf(b, usable));
+  const loads = usable.toSorted(ascending((item) => intensityOf(item, usable)));
   const draft = new FitDraft(design, catalog, target, loads);
   const candidates = target.type === "component" ? [target.id] : rankComponents(draft);
   if (adjust !== undefined && loads.length > 0 && !candidates.includes(adjust))
@@ -182,5 +182,5 @@ function rankComponents({ design, catalog, replays: [replay] }: FitDraft): reado
       isCode(node),
     ].reduce((score, isMet) => 2 * score + Number(isMet), 0),
   }));
-  return preferences.sort((a, b) => b.score - a.score || b.ms - a.ms).map(({ id }) => id);
+  return idsOf(preferences.sort((a, b) => b.score - a.score || b.ms - a.ms));
 }

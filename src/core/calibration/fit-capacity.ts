@@ -1,5 +1,6 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { optimalConcurrency } from "#src/core/engine/queueing/universal-scalability.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { Fit, FitDraft } from "./fit-draft.ts";
 import {
   firstGoodFit,
@@ -195,6 +196,6 @@ function heaviestLoadOf(draft: FitDraft, id: string): { instanceRate: number; in
     const rate = capacityPerSecond / (point?.load ?? 1) / (measurement.utilization ?? 1);
     return { rate, users: Math.ceil(active / instances) };
   });
-  const instanceUsers = Math.max(...loads.map(({ users }) => users));
-  return { instanceRate: Math.max(...loads.map(({ rate }) => rate)), instanceUsers: instanceUsers || null };
+  const instanceUsers = maxOf(loads, ({ users }) => users);
+  return { instanceRate: maxOf(loads, ({ rate }) => rate), instanceUsers: instanceUsers || null };
 }

@@ -2,8 +2,9 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { LatencyKey } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { countLoadLevels, fitCapacity, hasKnee, hasMeasuredCapacity } from "./fit-capacity.ts";
@@ -73,7 +74,7 @@ export function fitComponent(draft: FitDraft, id: string): Result<readonly strin
     store(draft, id, fit, latencySettingsOf(draft));
     if (countsOf() === counts) break;
   }
-  const rate = formatRateOf(Math.max(...draft.loads.map(({ ratePerSecond }) => ratePerSecond)));
+  const rate = formatRateOf(maxOf(draft.loads, ({ ratePerSecond }) => ratePerSecond));
   const reason =
     countLoadLevels(draft.loads) < 2
       ? "One load shows only"
@@ -193,7 +194,7 @@ function describeCapacityFit({ loads }: FitDraft, { values }: Fit, ownMs: number
 }
 
 function describeSideEffects({ design, loads, target }: FitDraft, id: string): readonly string[] {
-  const errorRate = Math.max(...loads.map(({ measurement }) => measurement.errorRate ?? 0));
+  const errorRate = maxOf(loads, ({ measurement }) => measurement.errorRate ?? 0);
   const other = [...design.journeys.values()].find(
     (journey) => journey.measurements !== undefined && (target.type === "component" || journey.id !== target.id),
   );
@@ -242,7 +243,7 @@ function raiseLimits(draft: FitDraft, skippedId: string | null): Result<readonly
     const done = new Set<string>();
     for (const { node: id, load, resource, rate } of exceeded) {
       if (done.has(id)) continue;
-      if (resource !== "servers" || !canCalibrate(draft.catalog.get(draft.design.nodes.get(id)?.kind ?? ""))) {
+      if (resource !== "servers" || !canCalibrate(kindOfNode(draft.design, draft.catalog, id))) {
         return fail(
           `The ${limitNames[resource]} of ${nodeName(draft.design, id)} allows only ${formatRateOf(rate * load)}, but you measured ${formatRateOf(rate)}. Correct that limit, and then calibrate again.`,
         );

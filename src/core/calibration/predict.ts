@@ -9,7 +9,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { type Replay, withMeasuredUsers } from "./replay-design.ts";
 
@@ -59,11 +59,11 @@ function readPrediction({ load, fractions }: Replay, { compiled }: PreparedAnaly
       ...Object.fromEntries(keys.map((key, index) => [key, values[index]])),
     },
     utilizationOf: (id) =>
-      Math.max(
-        0,
-        ...nodeIds.map((nodeId, node) =>
+      maxOf(
+        nodeIds,
+        (nodeId, node) =>
           ownerId(nodeId) === id ? (solution.stations[compiled.stationOfNode[node] ?? -1]?.utilization ?? 0) : 0,
-        ),
+        0,
       ),
     hops: () =>
       results.flatMap(({ breakdown, completedPerSecond }) =>

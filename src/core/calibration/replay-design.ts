@@ -2,6 +2,7 @@ import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
+import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
@@ -30,7 +31,7 @@ export function withNodeValues(design: Design, id: string, values: Settings): De
   if (node === undefined) return design;
   const kept = Object.entries({ ...node.settings, ...values }).filter(([key]) => values[key] !== null);
   const changed = { ...confirmGuesses(node, Object.keys(values)), settings: Object.fromEntries(kept) };
-  return { ...design, nodes: put(design.nodes, changed) };
+  return withRecord(design, "nodes", changed);
 }
 
 export function buildReplays(

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { canvasTables } from "#src/core/design/document.ts";
 import { compareMetrics } from "./compare-metrics.ts";
 import type { VersionPair } from "./compared-version.ts";
 import { buildComparisonHeadline, type ComparisonHeadline, type NodeChangeCounts } from "./comparison-headline.ts";
@@ -81,9 +82,5 @@ function buildMarkers(
 }
 
 function idsOnlyIn(design: Design, other: Design): readonly string[] {
-  return [
-    ...[...design.nodes.keys()].filter((id) => !other.nodes.has(id)),
-    ...[...design.edges.keys()].filter((id) => !other.edges.has(id)),
-    ...[...design.annotations.keys()].filter((id) => !other.annotations.has(id)),
-  ];
+  return canvasTables.flatMap((table) => [...design[table].keys()].filter((id) => !other[table].has(id)));
 }

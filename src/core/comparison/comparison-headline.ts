@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
-import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { findById, groupBy, maxBy } from "#src/core/util/collections.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -54,8 +54,8 @@ function describeEffect(
     };
   if (sizeBefore === 0 && sizeAfter > 0)
     return { summary: "All components are new", detail: "The earlier version was empty." };
-  const maxThroughput = metrics.find(({ id }) => id === "carries");
-  const cost = metrics.find(({ id }) => id === "cost");
+  const maxThroughput = findById(metrics, "carries");
+  const cost = findById(metrics, "cost");
   const split = nodeNames(after.design, findSplitConsumers(before, after));
   if (split.length > 0)
     return {
@@ -124,7 +124,7 @@ function describeOtherEffects(metrics: readonly MetricComparison[], cost: Metric
   );
   if (largestChange !== undefined && logChangeOf(largestChange) > minLogChange)
     return `${largestChange.name} is ${largestChange.difference}${costSuffix}`;
-  const downtime = metrics.find(({ id }) => id === "downtime");
+  const downtime = findById(metrics, "downtime");
   if (downtime !== undefined && (downtime.verdict === "better" || downtime.verdict === "worse"))
     return `${downtime.difference} downtime per year (${downtime.note})${costSuffix}`;
   return cost?.verdict === "better" || cost?.verdict === "worse"

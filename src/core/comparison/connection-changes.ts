@@ -2,11 +2,11 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeSettingFields, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { groupBy, idsOf, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
+import { describeChangedFields } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";
 
 type Mode = NonNullable<EdgeSettings["mode"]>;
@@ -67,12 +67,10 @@ function groupBySource(
 ): readonly DesignChange[] {
   const modes = new Map(report?.edges.map(({ id, mode }) => [id, mode]));
   const verbsByMode = changeType === "new" ? addedVerbs : removedVerbs;
-  const groups = new Map<string, DesignEdge[]>();
-  for (const edge of edges) {
-    const verb = verbsByMode[modes.get(edge.id) ?? edgeSettingsOf(edge).mode ?? "synchronous"];
-    const key = `${edge.source} ${verb}`;
-    appendTo(groups, key, edge);
-  }
+  const groups = groupBy(
+    edges,
+    (edge) => `${edge.source} ${verbsByMode[modes.get(edge.id) ?? edgeSettingsOf(edge).mode ?? "synchronous"]}`,
+  );
   return [...groups].flatMap(([key, group]): readonly DesignChange[] => {
     const source = group[0]?.source ?? "";
     const verb = key.slice(source.length + 1);
@@ -83,7 +81,7 @@ function groupBySource(
         subject: nodeName(design, source),
         description: `${verb} ${targets}`,
         isSentence: true,
-        elementIds: group.map(({ id }) => id),
+        elementIds: idsOf(group),
       },
     ];
   });
@@ -98,8 +96,7 @@ function describeEdgeChanges(previous: DesignEdge, current: DesignEdge, { before
       ? []
       : [previous.name === undefined ? "name added" : `renamed from ${previous.name}`]),
     ...describeSettingChanges(edgeSettingFields, edgeSettingsOf(previous), edgeSettingsOf(current)),
-    ...(sameJson(previous.ranges, current.ranges) ? [] : ["uncertainty ranges changed"]),
-    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
+    ...describeChangedFields(previous, current, { ranges: "uncertainty ranges changed", traits: "traits changed" }),
   ];
 }
 

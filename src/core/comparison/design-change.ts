@@ -1,5 +1,6 @@
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 
 /** An item exists only in the later design ("new"), only in the earlier one ("gone"), or differs ("changed"). */
 export type ChangeType = "new" | "gone" | "changed";
@@ -31,12 +32,9 @@ export interface ChangeLine {
 }
 
 export function toChangeLines(changes: readonly DesignChange[]): readonly ChangeLine[] {
-  const groups = new Map<string, DesignChange[]>();
-  for (const change of changes) {
-    const { changeType, description, subject, isSentence = false, isStandalone = false } = change;
-    const key = JSON.stringify([changeType, description, isSentence, isStandalone ? subject : null]);
-    appendTo(groups, key, change);
-  }
+  const groups = groupBy(changes, ({ changeType, description, subject, isSentence = false, isStandalone }) =>
+    JSON.stringify([changeType, description, isSentence, isStandalone ? subject : null]),
+  );
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
@@ -56,4 +54,15 @@ function formatChange({ description, isSentence = false }: DesignChange, subject
   if (description === "") return names;
   if (!isSentence) return `${names}: ${description}`;
   return subjects.length === 1 ? `${names} ${description}` : `Each of ${names} ${description}`;
+}
+
+/** Returns the phrases of the fields that differ between two versions of a record. */
+export function describeChangedFields<Item extends object>(
+  previous: Item,
+  current: Item,
+  phrases: { readonly [Key in keyof Item]?: string },
+): readonly string[] {
+  return (Object.keys(phrases) as (keyof Item)[]).flatMap((key) =>
+    sameJson(previous[key], current[key]) ? [] : (phrases[key] ?? []),
+  );
 }

@@ -4,13 +4,15 @@ import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import { severityLimits } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { edgesFrom } from "#src/core/design/queries.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { isRestatedBy, risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { confirmedRisks, openRisks } from "#src/core/risks/open-risks.ts";
 import { groupByIssue, mergeIssue, significantRisks } from "#src/core/risks/rank-findings.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -192,18 +194,14 @@ const journeyNodeIds = ({ breakdown }: JourneyReport): readonly string[] => brea
 
 /** Returns the IDs of all nodes that are reachable from these journeys' clients. */
 function findReachableNodes(design: Design, journeys: readonly JourneyReport[]): readonly string[] {
-  const reached = new Set(journeys.flatMap(({ id }) => design.journeys.get(id)?.source ?? []));
-  for (let previousSize = 0; previousSize < reached.size; ) {
-    previousSize = reached.size;
-    for (const { source, target } of design.edges.values()) if (reached.has(source)) reached.add(target);
-  }
-  return [...reached];
+  const sources = journeys.flatMap(({ id }) => design.journeys.get(id)?.source ?? []);
+  return [...reachableFrom(sources, (id) => edgesFrom(design, id).map(({ target }) => target))];
 }
 
 /** Returns the IDs of an effect's target and the nodes inside it. */
 function affectedNodeIds(design: Design, { target }: ScenarioEffect): readonly string[] {
   const inside = [...design.nodes.values()].filter((node) => isTargetedBy(design, node, target));
-  return [target ?? "", ...inside.map(({ id }) => id)];
+  return [target ?? "", ...idsOf(inside)];
 }
 
 function findCauses(before: EvaluatedState, after: EvaluatedState, catalog: Catalog): readonly Cause[] {

@@ -8,6 +8,7 @@ import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/c
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
+import { describeChangedFields } from "./design-change.ts";
 
 /** Finds added, removed, and changed journeys, including changes to traffic and SLOs. */
 export function findJourneyChanges({ before, after }: VersionPair): readonly DesignChange[] {
@@ -76,9 +77,11 @@ function describeJourneyChanges(previous: Journey, current: Journey, before: Des
         ? describeCallChanges(id, listedCalls(previous, id), listedCalls(current, id), before, after)
         : [],
     ),
-    ...(sameJson(previous.ranges, current.ranges) ? [] : ["traffic range changed"]),
-    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
-    ...(sameJson(previous.measurements, current.measurements) ? [] : ["measurements changed"]),
+    ...describeChangedFields(previous, current, {
+      ranges: "traffic range changed",
+      traits: "traits changed",
+      measurements: "measurements changed",
+    }),
   ];
 }
 

@@ -26,20 +26,10 @@ export function findMetadataChanges({ before, after }: VersionPair): readonly De
     ...requirementChanges(earlier.requirements, later.requirements),
     ...priceChanges(before, after),
     ...recordChanges(earlier.annotations, later.annotations, noteName, ({ text = "", points }) => [text, points], true),
-    ...recordChanges(earlier.scenarios, later.scenarios, scenarioName, (scenario) => scenario),
-    ...recordChanges(earlier.decisions, later.decisions, decisionName, (decision) => decision),
-    ...recordChanges(
-      earlier.entities,
-      later.entities,
-      (entity) => `Entity ${entityName(entity)}`,
-      (entity) => entity,
-    ),
-    ...recordChanges(
-      earlier.endpoints,
-      later.endpoints,
-      (endpoint) => `Endpoint ${endpointName(endpoint)}`,
-      (endpoint) => endpoint,
-    ),
+    ...recordChanges(earlier.scenarios, later.scenarios, scenarioName),
+    ...recordChanges(earlier.decisions, later.decisions, decisionName),
+    ...recordChanges(earlier.entities, later.entities, (entity) => `Entity ${entityName(entity)}`),
+    ...recordChanges(earlier.endpoints, later.endpoints, (endpoint) => `Endpoint ${endpointName(endpoint)}`),
   ];
 }
 
@@ -70,7 +60,7 @@ function recordChanges<Item extends { readonly id: string }>(
   before: Table<Item>,
   after: Table<Item>,
   nameOf: (item: Item) => string,
-  content: (item: Item) => unknown,
+  content = (item: Item): unknown => item,
   isOnCanvas = false,
 ): readonly DesignChange[] {
   const toChange = (changeType: DesignChange["changeType"], item: Item, description = ""): DesignChange => ({

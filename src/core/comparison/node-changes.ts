@@ -9,6 +9,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
+import { describeChangedFields } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";
 
 /** Finds added, removed, and changed components. `findMoves` reports position changes. */
@@ -110,11 +111,13 @@ function describeNodeChanges(
     ...(previous.product === current.product || renamed.length > 0
       ? []
       : [`product ${previous.product ?? "none"} → ${current.product ?? "none"}`]),
-    ...(sameJson(previous.ranges, current.ranges) ? [] : ["uncertainty ranges changed"]),
-    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
-    ...(sameJson(previous.measurements, current.measurements) ? [] : ["measurements changed"]),
-    ...(previous.reason === current.reason ? [] : ["rationale changed"]),
-    ...(sameJson(previous.failureAnswers, current.failureAnswers) ? [] : ["failure drill answers changed"]),
+    ...describeChangedFields(previous, current, {
+      ranges: "uncertainty ranges changed",
+      traits: "traits changed",
+      measurements: "measurements changed",
+      reason: "rationale changed",
+      failureAnswers: "failure drill answers changed",
+    }),
   ];
 }
 

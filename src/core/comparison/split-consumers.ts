@@ -1,3 +1,4 @@
+import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion } from "./compared-version.ts";
@@ -12,7 +13,7 @@ export function findSplitConsumers(before: ComparedVersion, after: ComparedVersi
     const [old, next] = [before, after].map(({ design }) => design.nodes.get(broker));
     if (old?.kind === next?.kind && sameJson(old?.settings ?? {}, next?.settings ?? {})) return [];
     const split = nodes.filter(({ id }) => shareOf(after, broker, id) < 0.75 * shareOf(before, broker, id));
-    return split.length > 1 ? split.map(({ id }) => id) : [];
+    return split.length > 1 ? idsOf(split) : [];
   });
 }
 

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { definedFields, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, keyBy, unique } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { embeddedCost } from "./cost.ts";
@@ -42,7 +42,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
 ): ComponentKind {
   const { form, products, presets: rows, deploy } = deploymentsOf(definition);
   const deployments = new WeakMap<object, Deployment | null>();
-  const fields = new Map(form.map((field) => [field.name, field]));
+  const fields = keyBy(form, (field) => field.name);
   const presets = rows.map((preset) => ({
     ...(fields.has("vendor") && definition.role !== "external" ? withVendor(preset) : preset),
     id: `${definition.id}/${preset.id}`,
@@ -242,7 +242,7 @@ function invalidValue(path: SettingError["path"], field: SettingField, value: un
 
 /** Keeps one error per setting, even if a value fails several checks. */
 function dedupeByPath(errors: readonly SettingError[]): readonly SettingError[] {
-  return [...new Map([...errors].reverse().map((error) => [error.path.join("."), error])).values()].reverse();
+  return [...keyBy([...errors].reverse(), (error) => error.path.join(".")).values()].reverse();
 }
 
 /** Describes the accepted values: "an integer from 1 to 100000 (count)". */

@@ -1,6 +1,7 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 /** Two instances, so that the pooler isn't a single point of failure. */
 const instances = 2;
@@ -17,7 +18,7 @@ interface PoolerOptions {
 export function insertPooler(database: DesignNode, { edges, connections, isIdTaken }: PoolerOptions): DesignEdit {
   let id = `${database.id}-pooler`;
   for (let suffix = 2; isIdTaken(id) || isIdTaken(`${id}-pool`); suffix++) id = `${database.id}-pooler-${suffix}`;
-  const count = Math.min(instances, Math.max(1, connections));
+  const count = clamp(connections, 1, instances);
   const settings = { instances: count, poolSize: Math.max(1, Math.floor(connections / count)) };
   const { parent } = database;
   return {

@@ -1,6 +1,7 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { byDefinition, choice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { KeyPlacement, StorageSpec } from "./kind.ts";
 
 const group = "Data";
@@ -225,6 +226,6 @@ export function recordBytesOf(
 ): number | null {
   if (recordBytes === null || pointBytes === undefined || "pointsPerWrite" in userSettings(node)) return recordBytes;
   // A record has several fields. Estimate: it's 1 kB unless its size is set, and columnar storage compresses it 10:1.
-  const rowBytes = Math.min(recordBytes, Math.max(pointBytes, (payloadBytes ?? 1000) / 10));
+  const rowBytes = clamp((payloadBytes ?? 1000) / 10, pointBytes, recordBytes);
   return batchedFraction * rowBytes + (1 - batchedFraction) * recordBytes;
 }

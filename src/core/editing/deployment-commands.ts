@@ -13,11 +13,13 @@ import { type MachineChoice, sizeSettings, withMachine } from "#src/core/compone
 import type { ComponentKind, Preset } from "#src/core/component-api/kind.ts";
 import { shardingSettings } from "#src/core/component-api/sharding.ts";
 import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { hostingDefaults, productDefaults } from "#src/core/inference/current-products.ts";
+import { findById } from "#src/core/util/collections.ts";
 
 /** Inference drops its guesses of these if the user chooses another product or hosting than the name suggests. */
 const countSettings = ["instances", "standbys", "partitions", "messageCopies", "members", "zones"];
@@ -131,15 +133,14 @@ export const choosePreset = nodeCommand<Choice>((design, node, kind, { title, se
 
 /** Keeps the size, the counts, and a hosting that runs the product. An empty ID selects the type's defaults. */
 export const chooseProduct = nodeCommand<{ readonly productId: string }>((design, node, kind, { productId }) => {
-  const product = kind.products.find(({ id }) => id === productId);
+  const product = findById(kind.products, productId);
   const title = product?.title ?? "";
   const bare = omit(node, "product");
   if (kind.deployment(node.settings) === null) {
     const named = productDefaults(kind, product);
-    const own =
-      "productId" in named ? named : kind.presets.find(({ id }) => id === `${kind.id}/${productId}`)?.settings;
+    const own = "productId" in named ? named : findById(kind.presets, `${kind.id}/${productId}`)?.settings;
     const settings = kind.products.length === 0 ? {} : { ...own, productId };
-    return choosePreset({ ...design, nodes: put(design.nodes, bare) }, { id: node.id, title, settings });
+    return choosePreset(withRecord(design, "nodes", bare), { id: node.id, title, settings });
   }
   const [hosting, offered] = [kind.deployment(node.settings)?.hosting, hostingsFor(kind.id, productId)];
   const fallback = offered.find(({ vendor }) => vendor === hosting?.vendor)?.id ?? "self-hosted";

@@ -2,6 +2,7 @@ import { findHosting } from "#src/core/component-api/deployment/hostings.ts";
 import type { Product } from "#src/core/component-api/deployment/product.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { presetForName } from "./names/preset-for-name.ts";
 import { completeNode } from "./rules/node-settings.ts";
@@ -26,7 +27,7 @@ export function withCurrentProducts(design: Design): Design {
 
 /** Reverses `withCurrentProducts` for the nodes that are unchanged since, so that a file keeps what it had. */
 export function withStoredProducts(design: Design): Design {
-  return { ...design, nodes: new Map([...design.nodes].map(([id, node]) => [id, storedNodes.get(node) ?? node])) };
+  return { ...design, nodes: mapValues(design.nodes, (node) => storedNodes.get(node) ?? node) };
 }
 
 function withProductGuessesOf(node: DesignNode, current: DesignNode): DesignNode {

@@ -1,7 +1,7 @@
 import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
 import { guessFromLabels } from "./rules/guess-from-labels.ts";
@@ -37,7 +37,7 @@ export function inferTraffic(design: Design, fixedMixes: ReadonlySet<string> = n
   }
   const undo = rates.length === 0 ? null : checkpoint(sketch.edges);
   let journeys = withMixes(confirmed, mixes);
-  const needWrites = new Set([...guessTraffic(sketch, order, [...journeys.values()])].map(({ id }) => id));
+  const needWrites = new Set(idsOf([...guessTraffic(sketch, order, [...journeys.values()])]));
   const unsplit = rates.filter((rate) => mixes.get(rate) === "both" && !needWrites.has(rate.writeJourneyId));
   if (unsplit.length > 0) {
     journeys = withMixes(journeys, new Map(unsplit.map((rate) => [rate, "reads"])));

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import { tierOf } from "./orient-lines.ts";
@@ -76,7 +77,7 @@ const isDeadEnd = ({ outgoing }: SketchNode): boolean => !outgoing.some(({ targe
 /** Returns null unless both positions are known, and are relative to the same group. */
 function distance({ record: first }: SketchNode, { record: second }: SketchNode): number | null {
   if (!first.position || !second.position || first.parent !== second.parent) return null;
-  return Math.hypot(first.position.x - second.position.x, first.position.y - second.position.y);
+  return distanceBetween(second.position, first.position);
 }
 
 const chores = tokenize("cron crond backup cleanup scheduler migration");

@@ -3,7 +3,8 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { breakPolicies, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { type FrameContent, listRows, type RowContent, type RowList, type Span } from "./list-rows.ts";
 import { bottomOf, placeRow, rightOf, textBlock } from "./place-row.ts";
 import { type RowLatencies, rowLatencies } from "./row-latencies.ts";
@@ -37,7 +38,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const hasColumn = options.showMetrics && shown.length > 0 && sequence.meanMs !== null;
   const times = options.showMetrics ? rowLatencies(list.rows, sequence.meanMs) : noLatencies;
   const columnWidth = hasColumn ? latencyWidth(options) : 0;
-  const numberWidth = Math.max(24, ...shown.map(({ number }) => textWidth(number, sequenceFonts.title.size, 600) + 12));
+  const numberWidth = maxOf(shown, ({ number }) => textWidth(number, sequenceFonts.title.size, 600) + 12, 24);
   const numberX = (isEditable ? 22 : margin) + numberWidth / 2;
   const left = numberX + numberWidth / 2 + 4;
 
@@ -54,12 +55,12 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
     ...(request === undefined ? [] : [request.to]),
   ];
   const order = list.rows.flatMap(({ from, to }) => [from.join(), to.join()]);
-  groups.sort((first, second) => order.indexOf(first.join()) - order.indexOf(second.join()));
+  groups.sort(ascending((item) => order.indexOf(item.join())));
   const available = options.width === undefined ? null : options.width - columnWidth - margin;
   const byKey = placeParticipants(design, groups, left, available);
   const participants = [...byKey.values()];
-  const headerHeight = Math.max(...participants.map(({ box }) => bottomOf(box))) + 10;
-  const right = Math.max(available ?? minDiagramWidth, ...participants.map(({ box }) => rightOf(box)));
+  const headerHeight = maxOf(participants, ({ box }) => bottomOf(box)) + 10;
+  const right = maxOf(participants, ({ box }) => rightOf(box), available ?? minDiagramWidth);
   const xOf = (nodeIds: readonly string[]): number => byKey.get(nodeIds.join())?.x ?? Number.NaN;
 
   const stack = new RowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
@@ -72,7 +73,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   stack.addRows(Math.max(range.start, syncCount), range.end);
   const bottom = stack.advance(8) + 8;
 
-  const latencyX = Math.ceil(Math.max(right + margin, ...stack.contentBoxes().map((box) => rightOf(box) + 4)) - 1e-6);
+  const latencyX = Math.ceil(maxOf(stack.contentBoxes(), (box) => rightOf(box) + 4, right + margin) - 1e-6);
   const width = latencyX + columnWidth;
   const notes = [
     shown.length === 0 && "This journey makes no calls.",
@@ -80,8 +81,8 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
     request !== undefined && times.note,
     options.footnote,
   ];
-  const noteText = notes.filter(Boolean).join(" ");
-  const noteWidth = Math.min(latencyX, Math.max(minDiagramWidth, available ?? latencyX)) - 3 * margin;
+  const noteText = joinNonEmpty(notes, " ");
+  const noteWidth = clamp(available ?? latencyX, minDiagramWidth, latencyX) - 3 * margin;
   const note = noteText === "" ? null : textBlock(noteText, sequenceFonts.chip, margin + 4, bottom + 8, noteWidth);
   const requestIndex = request === undefined ? -1 : list.rows.indexOf(request);
   const spans = [
@@ -142,12 +143,12 @@ function placeParticipants(
   left: number,
   right: number | null,
 ): ReadonlyMap<string, Participant> {
-  const cards = [...new Map(groups.map((ids) => [ids.join(), ids])).values()].map((nodeIds) => {
+  const cards = [...keyBy(groups, (ids) => ids.join()).values()].map((nodeIds) => {
     const name = participantName(design, nodeIds);
     const { lines, box } = wrapName(name);
     return { nodeIds, name, lines, width: 2 * Math.ceil(Math.max(58, box.width + 8) / 2) };
   });
-  const height = 32 + sequenceLineHeight * Math.max(...cards.map(({ lines }) => lines.length));
+  const height = 32 + sequenceLineHeight * maxOf(cards, ({ lines }) => lines.length);
   const spare = right === null ? cardGap.usual * (cards.length + 1) : right - left - sumBy(cards, ({ width }) => width);
   // The first gap is wider if there's space, because it has the labels of the request and the response.
   const extra = Math.floor(Math.max(0, Math.min(cardGap.usual, spare - cardGap.min * cards.length)));
@@ -229,7 +230,7 @@ class RowStack {
     const titles = branches.flatMap(({ title }) => title ?? []);
     const boxes = [...this.contentBoxes().filter((box) => box.y > y), ...titles.map(({ box }) => box)];
     const x = Math.max(this.#columns.left - 2, Math.min(...boxes.map((box) => box.x)) - 6);
-    const box = { x, y, width: Math.max(...boxes.map(rightOf)) + 6 - x, height: this.advance(6) + 2 - y };
+    const box = { x, y, width: maxOf(boxes, rightOf) + 6 - x, height: this.advance(6) + 2 - y };
     this.frames.push({ type: frame.type, box, titles, dividers });
   }
 
@@ -244,7 +245,7 @@ class RowStack {
       { ...sides, top: this.#y, fromX: xOf(row.from), toX: xOf(row.to), activeXs },
       isEditable,
     );
-    const height = Math.max(placed.arrow.y + 11, ...placed.chips.map(({ box }) => bottomOf(box) + 2)) - this.#y;
+    const height = maxOf(placed.chips, ({ box }) => bottomOf(box) + 2, placed.arrow.y + 11) - this.#y;
     const latency = this.#times.latencies[index] ?? null;
     const context = frames.map(({ branches }) => branches.find((each) => covers(each, index))?.title || "In parallel");
     this.rows.set(index, {

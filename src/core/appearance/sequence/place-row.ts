@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { type FontSpec, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { RowContent } from "./list-rows.ts";
 import type { ChipContent } from "./row-text.ts";
 import {
@@ -17,7 +17,7 @@ export const bottomOf = ({ y, height }: Box): number => y + height;
 
 export function textBlock(text: string, font: FontSpec, x: number, y: number, maxWidth = 280): TextBlock {
   const lines = wrapParagraph(text, font, () => maxWidth);
-  const width = Math.max(...lines.map((line) => textWidth(line, font.size, font.weight)));
+  const width = maxOf(lines, (line) => textWidth(line, font.size, font.weight));
   return { lines, box: { x, y, width, height: lines.length * sequenceLineHeight } };
 }
 

@@ -1,4 +1,4 @@
-import { descending, maxBy, sum } from "#src/core/util/collections.ts";
+import { descending, maxBy, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { RowContent } from "./list-rows.ts";
 import { isOnce } from "./row-text.ts";
@@ -23,7 +23,7 @@ export function rowLatencies(rows: readonly RowContent[], meanMs: number | null)
   const units = roundKeepingSum(rows.map(({ addedMs }) => addedMs * 10 ** decimals));
   const counted = rows.filter(({ addedMs }) => addedMs > 0);
   const slowest = counted.length > 1 ? maxBy(counted, ({ addedMs }) => addedMs) : undefined;
-  const asyncAxisMs = Math.max(meanMs, ...rows.map((row) => (row.isAfterResponse ? (row.eachMs ?? 0) : 0)));
+  const asyncAxisMs = maxOf(rows, (row) => (row.isAfterResponse ? (row.eachMs ?? 0) : 0), meanMs);
   const latencies = rows.map((row, index): RowLatency | null => {
     const isInTotal = row.addedMs > 0;
     const ms = isInTotal ? row.addedMs : row.eachMs;
@@ -45,7 +45,7 @@ export function rowLatencies(rows: readonly RowContent[], meanMs: number | null)
 
 /** The largest remainder method. */
 function roundKeepingSum(values: readonly number[]): readonly number[] {
-  const missing = Math.round(sum(values)) - sum(values.map(Math.floor));
+  const missing = Math.round(sum(values)) - sumBy(values, Math.floor);
   const raised = new Set([...values.keys()].sort(descending((index) => (values[index] ?? 0) % 1)).slice(0, missing));
   return values.map((value, index) => Math.floor(value) + Number(raised.has(index)));
 }

@@ -8,6 +8,7 @@ import { listedCalls } from "#src/core/design/route.ts";
 import type { Step } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { directCalls } from "#src/core/results/journey-sequence.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, toSingleLine } from "#src/core/util/format.ts";
 import { familyName, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { SequenceChip, SequenceOptions } from "./sequence-layout.ts";
@@ -36,14 +37,15 @@ export function conditionChips(
   const { condition, calls, edge, operation } = step.call;
   const batch = operation === "write" ? Number(design.edges.get(edge)?.settings?.["batch"] ?? 1) : 1;
   const count = calls * step.share;
-  const text = [
-    condition === "always" ? "" : conditionLabels[condition],
-    isOnce(count) || isOnce(count * batch) ? "" : formatCallCount(count),
-    batch > 1 ? formatBatch(batch) : "",
-    step.visits === 0 && condition === "always" ? "not reached" : "",
-  ]
-    .filter(Boolean)
-    .join(", ");
+  const text = joinNonEmpty(
+    [
+      condition === "always" ? "" : conditionLabels[condition],
+      isOnce(count) || isOnce(count * batch) ? "" : formatCallCount(count),
+      batch > 1 ? formatBatch(batch) : "",
+      step.visits === 0 && condition === "always" ? "not reached" : "",
+    ],
+    ", ",
+  );
   const guess = isEditable ? hops.find((hop) => isGuessedCall(design, journeyId, hop)) : undefined;
   const notes = isEditable && isAssumedWrite(design, journeyId, hops) ? [{ text: "assumed write" }] : [];
   if (guess !== undefined)

@@ -1,4 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { dependsOnCacheOutcome, edgesForJourney } from "../resolve/call-conditions.ts";
 import { meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
@@ -75,8 +76,8 @@ export function journeysWithoutAlternative(
   isFailed: (edge: ResolvedEdge) => boolean,
 ): readonly string[] {
   const copies = edges.filter((other) => other.copyGroup === edge.copyGroup && !isFailed(other));
-  return [...design.journeys.values()]
-    .filter((journey) =>
+  return idsOf(
+    [...design.journeys.values()].filter((journey) =>
       operationsAt(design, journey, edge.source.node.id).some((operation) => {
         const visit = { ...journey, operation };
         const alternatives = edgesForJourney(copies, journey.id).filter((other) => canRoute(other, visit));
@@ -88,8 +89,8 @@ export function journeysWithoutAlternative(
             ),
         );
       }),
-    )
-    .map(({ id }) => id);
+    ),
+  );
 }
 
 /** Whether a journey's requests can use an edge. A router's async calls are side calls, not routes. */

@@ -5,7 +5,7 @@ import { serviceTimeMs, withCpuQuota } from "#src/core/component-api/serving-set
 import { maxCallBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { CompiledDesign, MachineLimits, Solver } from "../compiled-design.ts";
 import { unqueuedTraffic } from "../read-rates.ts";
@@ -197,7 +197,7 @@ function limitsOf(
     ...(isDurable && usage.written > 0 ? row("disk", usage.written, diskBytesPerSecond) : []),
     ...(transferred > 0 ? row("network", transferred, networkBytesPerSecond) : []),
   ];
-  const slowdown = Math.max(1, ...rates.map(({ relativeUse }) => relativeUse));
+  const slowdown = maxOf(rates, ({ relativeUse }) => relativeUse, 1);
   return {
     rates,
     slowdown,

@@ -1,5 +1,6 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Program, RouteOption, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
+import { addTo, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
 import { shardsBehind } from "./shard-routes.ts";
@@ -71,10 +72,9 @@ export function routeToCopy(
   if (second === undefined) return balance(first, policy, call);
   const fractions = routingFractions(first[0].source, declared, policy);
   const shares = new Map<number, number>();
-  for (const [index, { copyGroup }] of declared.entries())
-    shares.set(copyGroup, (shares.get(copyGroup) ?? 0) + (fractions[index] ?? 0));
+  for (const [index, { copyGroup }] of declared.entries()) addTo(shares, copyGroup, fractions[index] ?? 0);
   const shareOf = ([{ copyGroup }]: Copies): number => shares.get(copyGroup) ?? 0;
-  const total = groups.reduce((sum, group) => sum + shareOf(group), 0);
+  const total = sumBy(groups, (group) => shareOf(group));
   return {
     op: "route",
     // The request determines its service, whatever the load. Two nested picks can't both hash the same key.
@@ -123,7 +123,7 @@ export function mergeCopies(
     if (copies.length < 2) return [edge];
     if (copies[0] !== edge) return [];
     // Round, so that three thirds make exactly one call.
-    const calls = Number(copies.reduce((sum, copy) => sum + callsOf(copy), 0).toPrecision(10));
+    const calls = Number(sumBy(copies, (copy) => callsOf(copy)).toPrecision(10));
     return [{ ...edge, calls, copies: copies.map((copy) => ({ ...copy, weight: copy.weight * callsOf(copy) })) }];
   });
 }

@@ -1,5 +1,5 @@
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
-import { ascending, groupBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, groupBy, keyBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { isAdmissionTarget } from "./admission-checks.ts";
 import { always, CacheAsideLookups, isCacheCondition, type TargetsOf } from "./call-conditions.ts";
 import { callerWaits } from "./caller-waits.ts";
@@ -27,7 +27,7 @@ export function resolveListedCalls(
   const source = edges[0]?.source;
   if (source === undefined) return edges;
   const targetsOf: TargetsOf = ({ index }) => (outgoing[index] ?? []).map(({ target }) => target);
-  const edgeById = new Map(edges.filter(isListable).map((edge) => [edge.edge.id, edge]));
+  const edgeById = keyBy(edges.filter(isListable), (edge) => edge.edge.id);
   let order = 0;
   const explicit = listed.flatMap((call, callIndex): readonly ResolvedEdge[] => {
     if (!joinsPrevious(listed, callIndex)) order = callIndex;

@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
 
@@ -27,8 +28,7 @@ export function cacheShares(
     const fractions = targets.length === 0 ? [] : routingFractions(node, targets, "hash");
     const shares = new Map<ResolvedNode, number>();
     for (const [index, { target }] of targets.entries())
-      for (const [cache, share] of sharesAt(target))
-        shares.set(cache, (shares.get(cache) ?? 0) + share * (fractions[index] ?? 0));
+      for (const [cache, share] of sharesAt(target)) addTo(shares, cache, share * (fractions[index] ?? 0));
     known.set(node, shares);
     return shares;
   };

@@ -1,7 +1,7 @@
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, mapValues } from "#src/core/util/collections.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
 export type Operation = NonNullable<Journey["operation"]>;
@@ -58,7 +58,7 @@ function mixedJourneys(design: Design): ReadonlyMap<string, JourneyOperations> |
 
 function traceAllJourneys({ edges, journeys }: Design): ReadonlyMap<string, JourneyOperations> {
   const outgoing = groupBy(edges.values(), (edge) => edge.source);
-  return new Map([...journeys].map(([id, journey]) => [id, traceJourney(journey, outgoing)]));
+  return mapValues(journeys, (journey) => traceJourney(journey, outgoing));
 }
 
 function traceJourney(journey: Journey, outgoing: ReadonlyMap<string, readonly DesignEdge[]>): JourneyOperations {

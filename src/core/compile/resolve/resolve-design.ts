@@ -1,6 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, keyBy } from "#src/core/util/collections.ts";
 import { replicationEdgesOf } from "./replica-sets.ts";
 import { primariesOfReplicas } from "./replica-topology.ts";
 import { resolveEdgesOf } from "./resolve-edges.ts";
@@ -15,7 +15,7 @@ export function resolveDesign(
   applyRoutes = resolveRoutes,
   downZones?: ReadonlySet<string>,
 ): ResolvedDesign {
-  const nodeById = new Map(nodes.map((node) => [node.node.id, node]));
+  const nodeById = keyBy(nodes, (node) => node.node.id);
   const all = [...design.edges.values(), ...replicationEdgesOf(nodes)];
   const bySource = new Map<string, { edge: DesignEdge; index: number; target: ResolvedNode }[]>();
   const primaries = primariesOfReplicas(design, catalog);

@@ -1,6 +1,6 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { always, edgesForJourney, isCacheCondition, journeyCallOf } from "./call-conditions.ts";
 import { applicableEdges, meanCalls } from "./call-plan.ts";
 import { isListable, resolveListedCalls } from "./listed-calls.ts";
@@ -31,7 +31,7 @@ export function resolveRoutes(graph: Graph): ResolvedDesign["outgoing"] {
         if (visit !== undefined)
           uses.set(id, { ...visit, calls: visit.calls.filter(({ index }) => index === edge.index) });
       }
-      const journeyCalls = new Map([...uses].map(([id, { calls }]) => [id, calls.map(journeyCallOf)]));
+      const journeyCalls = mapValues(uses, ({ calls }) => calls.map(journeyCallOf));
       return { ...edge, ...(isListable(edge) && summarize(edge, uses)), journeyCalls };
     });
   });
@@ -97,6 +97,6 @@ function summarize(edge: ResolvedEdge, uses: ReadonlyMap<string, JourneyVisit>):
     ),
     isAdmissionCheck: target.call.isAdmissionCheck,
     copyGroup: target.call.copyGroup,
-    weight: edge.weight || Math.max(...made.map(({ call }) => call.weight)),
+    weight: edge.weight || maxOf(made, ({ call }) => call.weight),
   };
 }

@@ -15,7 +15,7 @@ import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
-import { minBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { batchSize } from "../resolve/batches.ts";
@@ -54,7 +54,7 @@ export function backlogReportAt(
   });
   const growth = station.backlogGrowthPerSecond + returned;
   const afterMinute = backlogAfterOutage(rates, minuteMs);
-  const pauseMs = Math.max(0, ...logs.map(({ rebalancePauseMs }) => rebalancePauseMs));
+  const pauseMs = maxOf(logs, ({ rebalancePauseMs }) => rebalancePauseMs, 0);
   const afterPause = backlogAfterOutage(rates, pauseMs);
   const timeToDataLoss = (growthPerSecond: number): number | null =>
     minTime(

@@ -6,6 +6,7 @@ import { retryAmplification, retrySafeLoads } from "#src/core/engine/solve/limit
 import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
@@ -81,7 +82,7 @@ export function saturationOrderOf(
  * that the node would use at 1× load if that dependency had no queue.
  */
 function blockingCausesOf(saturationLoads: readonly SaturationLoad[]): LoadIndependent["waitsFor"] {
-  const byNode = new Map(saturationLoads.map((entry) => [entry.node, entry]));
+  const byNode = keyBy(saturationLoads, (entry) => entry.node);
   return new Map(
     saturationLoads.flatMap((entry) =>
       entry.blockedBy === null

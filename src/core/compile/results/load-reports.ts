@@ -5,7 +5,7 @@ import type { Solution, StationResult } from "#src/core/engine/model/solution.ts
 import type { LoadsReport, NodeDemand, NodeLoad } from "#src/core/results/loads-report.ts";
 import type { QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import type { LimitBasis } from "#src/core/results/verdict-report.ts";
-import { definedFields, minBy } from "#src/core/util/collections.ts";
+import { definedFields, maxOf, minBy } from "#src/core/util/collections.ts";
 import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -109,7 +109,7 @@ function serverPoolUtilization(
   const pools = (resolved.outgoing[node.index] ?? []).flatMap(
     ({ index }) => solution.stations[stationsOfEdge.get(index)?.pool ?? -1] ?? [],
   );
-  return Math.max(0, ...pools.map(arrivalUtilization));
+  return maxOf(pools, arrivalUtilization, 0);
 }
 
 /** Fraction of a node's requests that the scenario fails before they are served. */

@@ -6,7 +6,7 @@ import { distributionOfTime } from "#src/core/engine/latency/service-time-distri
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, mapValues, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { quotaSpeedup } from "../link/cpu-quotas.ts";
 import { findSharedCoreUsage } from "../link/shared-cores.ts";
@@ -66,7 +66,7 @@ export function variableWorkByNode(
     const distribution = sequence([distributionOfTime(demand), ...shared]);
     appendTo(members, node.index, { probability, distribution });
   });
-  return new Map([...members].map(([node, nodeMembers]) => [node, mixByVisitRate(nodeMembers)]));
+  return mapValues(members, (nodeMembers) => mixByVisitRate(nodeMembers));
 }
 
 type Delay = Extract<Program, { readonly op: "delay" }>;

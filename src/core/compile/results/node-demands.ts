@@ -8,7 +8,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { mapValues, maxBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -236,5 +236,5 @@ function awaitedStations(model: AnalysisModel, stations: ReadonlySet<number>): R
     }
     return [...found];
   };
-  return new Map([...bodies].map(([station, programs]) => [station, stationsIn(programs)]));
+  return mapValues(bodies, (programs) => stationsIn(programs));
 }

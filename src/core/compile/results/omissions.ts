@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Omission } from "#src/core/results/omission.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 
 const NOTE_PREFIX = "The analysis reached its work limit and skipped ";
@@ -22,9 +23,7 @@ export function withOmissions<Report extends Pick<AnalysisReport, "omitted" | "w
   added: readonly Omission[] = [],
 ): Report {
   if (added.length === 0) return report;
-  const omitted = [
-    ...new Map([...(report.omitted ?? []), ...added].map((omission) => [JSON.stringify(omission), omission])).values(),
-  ];
+  const omitted = [...keyBy([...(report.omitted ?? []), ...added], (omission) => JSON.stringify(omission)).values()];
   const others = report.warnings.filter((warning) => !warning.startsWith(NOTE_PREFIX));
   return { ...report, omitted, warnings: [formatOmissions(design, omitted), ...others] };
 }

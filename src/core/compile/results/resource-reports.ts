@@ -5,7 +5,7 @@ import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ResourceReport } from "#src/core/results/resource-report.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, maxOf } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { hasAutoPartitions, partitionSharesOf } from "../link/consumer-partitions.ts";
 import { quotaUtilization } from "../link/rate-limits.ts";
@@ -135,7 +135,7 @@ export function resourceReporter(
 /** Memory is never the limit itself. Reads that miss it use the disk. */
 function limitOf(resources: readonly ResourceReport[]): Pick<NodeReport, "limitingResource"> {
   const rates = resources.filter(({ resource }) => resource !== "memory");
-  const highest = Math.max(...rates.map(({ utilization }) => utilization));
+  const highest = maxOf(rates, ({ utilization }) => utilization);
   const limit = rates.find(({ utilization }) => utilization * rounding >= highest);
   return limit === undefined ? {} : { limitingResource: limit.title };
 }

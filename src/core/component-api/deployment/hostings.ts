@@ -1,4 +1,4 @@
-import { getOrCreate, maxBy, minBy } from "#src/core/util/collections.ts";
+import { findById, getOrCreate, maxBy, minBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type Hosting, hostings, selfHosted } from "./hosting-table.ts";
 import { gibibyte } from "./machine-families.ts";
@@ -19,7 +19,7 @@ export function hostingsFor(kindId: string, productId: string | undefined): read
 }
 
 export function findHosting(id: string | undefined): Hosting | null {
-  return (id && hostings.find((hosting) => hosting.id === id)) || null;
+  return (id && findById(hostings, id)) || null;
 }
 
 /** Returns the hosting that an instance type implies, such as Amazon RDS for "db.m5.large". */

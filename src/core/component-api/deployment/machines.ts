@@ -1,5 +1,5 @@
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { minBy } from "#src/core/util/collections.ts";
+import { idsOf, keyBy, minBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import {
@@ -16,7 +16,7 @@ export type { Machine };
 
 export const allMachines: () => readonly Machine[] = once(() => familyNames.flatMap(machinesOfFamily));
 
-const machinesByKey = once(() => new Map(allMachines().map((machine) => [keyOf(machine.id), machine])));
+const machinesByKey = once(() => keyBy(allMachines(), (machine) => keyOf(machine.id)));
 
 /** Azure's names also appear with spaces, without underscores, and without "Standard". */
 function keyOf(name: string): string {
@@ -46,7 +46,7 @@ export function findMachine(text: string): Machine | null {
 /** Returns the instance type with the closest spelling, or null if none is close. */
 export function suggestMachine(text: string): string | null {
   const [prefix, core, suffix] = splitName(text.toLowerCase());
-  const ids = allMachines().map(({ id }) => id);
+  const ids = idsOf(allMachines());
   const closest = findClosestMatch(core, ids);
   return closest && prefix + closest + suffix;
 }

@@ -1,7 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { applyEach, type CommandResult, omit, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
@@ -135,9 +136,8 @@ export const addCall: Command<Caller & { readonly targetId: string; readonly ind
     return refuse(`The route would never end, because ${target} already leads to ${caller}. Choose another component.`);
   const neighbor = calls[index - 1] ?? calls[index];
   if (path === null && kind.role === "server" && neighbor !== undefined) {
-    let connected: CommandResult = succeed(design);
-    for (const id of routersFor(design, journeyId, neighbor))
-      if (connected.ok) connected = connect(connected.value, args, id, targetId);
+    const routers = routersFor(design, journeyId, neighbor);
+    const connected = applyEach(design, routers, (changed, id) => connect(changed, args, id, targetId));
     if (connected.ok && passThroughPath(connected.value, callerId, targetId) !== null)
       return addCall(connected.value, args);
   }
@@ -176,10 +176,9 @@ export function withOperation(design: Design, call: RouteCall, targetId: string)
 }
 
 function listAsIs(design: Design, journeyId: string, callerIds: readonly string[]): CommandResult {
-  let outcome: CommandResult = succeed(design);
-  for (const callerId of callerIds)
-    if (outcome.ok) outcome = listCalls(outcome.value, { journeyId, callerId }, (calls) => calls);
-  return outcome;
+  return applyEach(design, callerIds, (changed, callerId) =>
+    listCalls(changed, { journeyId, callerId }, (calls) => calls),
+  );
 }
 
 export const removeCall: Command<CallAt> = (design, at) =>
@@ -229,7 +228,7 @@ export const resetRoute: Command<{ readonly journeyId: string; readonly callerId
   if (journey === undefined) return rejectUnknownId("journeys", journeyId);
   const reset =
     callerId === undefined
-      ? succeed({ ...design, journeys: put(design.journeys, omit(journey, "route")) })
+      ? succeed(withRecord(design, "journeys", omit(journey, "route")))
       : setRouteCalls(design, { journeyId, callerId, calls: null });
   return finishRouteEdit(design, journeyId, reset);
 };

@@ -5,7 +5,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeysByNode } from "#src/core/inference/check-traffic.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { forwardsRequests, routableEdges } from "./pass-through-path.ts";
 
@@ -34,7 +34,7 @@ export function withEarlierRoutes(before: Design, edited: Design, after: Design)
       const isUsed = journeyCallsOf(design, catalog, journeyId, caller).some(({ edge }) => edge === edgeId);
       return call !== undefined && isUsed ? meanCalls(call, journeyId) : 0;
     };
-    const stayed = (earlier.get(caller) ?? []).map(({ id }) => id).filter((id) => after.journeys.has(id));
+    const stayed = idsOf(earlier.get(caller) ?? []).filter((id) => after.journeys.has(id));
     const old = targets.map(({ edge }) => edge.id).filter((id) => before.edges.has(id));
     if (stayed.every((id) => old.every((edge) => countIn(before, id, edge) === countIn(after, id, edge)))) continue;
     for (const { edge } of targets) {

@@ -1,9 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
-import { omit, put } from "#src/core/design/commands/command-result.ts";
+import { omit, put, withField } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
+import { nonEmpty } from "#src/core/util/collections.ts";
 import { withEarlierRoutes } from "./earlier-routes.ts";
 import { routableEdges } from "./pass-through-path.ts";
 import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
@@ -37,7 +38,7 @@ function withoutLostConditions(before: Design, after: Design): Design {
     const [old, current] = [cacheOf(before, edge.id), cacheOf(after, edge.id)];
     if (old == null || current === undefined) continue;
     if (current === null || (!("of" in settings) && !after.nodes.has(old) && before.nodes.has(current)))
-      edges = put(edges, Object.keys(settings).length === 0 ? omit(edge, "settings") : { ...edge, settings });
+      edges = put(edges, withField(edge, "settings", nonEmpty(settings)));
   }
   return mapListedCalls(edges === after.edges ? after : { ...after, edges }, ({ caller, calls }) => {
     const hasCache = (): boolean =>

@@ -4,7 +4,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
-import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { edgesBehind, forwardsRequests, leadToCopies, routableEdges } from "./pass-through-path.ts";
 import { picksPaths } from "./route-paths.ts";
 import { canForward, forwardingEdges, isAlternative } from "./route-through.ts";
@@ -97,14 +97,12 @@ function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
   }
   if (groups.filter((group) => group.some(({ isAdmissionCheck }) => !isAdmissionCheck)).length < 2) return [];
   const isService = ([edge]: readonly ResolvedEdge[]): number => Number(edge?.target.kind.role === "server");
-  return groups
-    .sort((one, other) => isService(other) - isService(one))
-    .map((group) => {
-      const copyIds = unique(group.map(({ edge }) => edge.target));
-      const [id = "", ...others] = copyIds;
-      const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
-      return { id, copyIds, label: nodeName(design, id) + copies };
-    });
+  return groups.sort(descending(isService)).map((group) => {
+    const copyIds = unique(group.map(({ edge }) => edge.target));
+    const [id = "", ...others] = copyIds;
+    const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
+    return { id, copyIds, label: nodeName(design, id) + copies };
+  });
 }
 
 /** Whether a component is a name server, or a resolver, which calls only name servers and caches. */

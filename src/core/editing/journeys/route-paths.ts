@@ -2,11 +2,12 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { followsPaths } from "#src/core/compile/resolve/call-paths.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
-import { omit, put } from "#src/core/design/commands/command-result.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { forwardsRequests, passThroughPath, routableEdges } from "./pass-through-path.ts";
@@ -70,7 +71,7 @@ export function addPassage<Call extends RouteCall>(
     const fits = (path: number): boolean => targets.length === 0 || keyOf(onPath(targets, path)) === keyOf(wanted);
     return { id, wanted, calls, targets, fits };
   });
-  const last = Math.max(1, ...[...lists.values()].flat().map(({ path = 1 }) => path));
+  const last = maxOf([...lists.values()].flat(), ({ path = 1 }) => path, 1);
   let path = 1;
   while (path <= last && !routers.every(({ fits }) => fits(path))) path += 1;
   for (const { id, wanted, calls, targets, fits } of routers) {
@@ -114,7 +115,7 @@ function replaceCall(design: Design, journeyId: string, call: RouteCall, replace
   const calls = journeyCallsOf(design, catalog, journeyId, caller).flatMap((each) =>
     sameJson(each, call) ? replacement : each,
   );
-  return { ...design, journeys: put(design.journeys, withListedCalls(journey, caller, calls)) };
+  return withRecord(design, "journeys", withListedCalls(journey, caller, calls));
 }
 
 /**

@@ -6,7 +6,7 @@ import { type CommandResult, omit } from "#src/core/design/commands/command-resu
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { keyBy, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -38,7 +38,7 @@ function leadsToService(design: Design, edge: ResolvedEdge): boolean {
  * side calls: auth checks, async calls, and files that a client loads as well.
  */
 export function forwardingEdges(design: Design, journeyId: string, callerId: string): readonly ResolvedEdge[] {
-  const calls = new Map(journeyCallsOf(design, catalog, journeyId, callerId).map((call) => [call.edge, call]));
+  const calls = keyBy(journeyCallsOf(design, catalog, journeyId, callerId), (call) => call.edge);
   const awaited = routableEdges(design, callerId).filter((edge) => calls.has(edge.edge.id) && canForward(edge));
   const targets = awaited.filter((edge) =>
     edge.source.kind.role === "source"

@@ -62,7 +62,7 @@ function isCalled(design: Design, { journeyId, edgeId }: JourneyEdge): boolean {
   return journeyCallsOf(design, catalog, journeyId, callerId).some(({ edge }) => edge === edgeId);
 }
 
-function findRoutable(design: Design, edgeId: string): ResolvedEdge | undefined {
+export function findRoutable(design: Design, edgeId: string): ResolvedEdge | undefined {
   return routableEdges(design, design.edges.get(edgeId)?.source ?? "").find(({ edge }) => edge.id === edgeId);
 }
 

@@ -7,7 +7,7 @@ import { joinsPrevious, mapListedCalls, type Route, type RouteCall } from "#src/
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { addCall, listCalls } from "./call-commands.ts";
@@ -15,7 +15,7 @@ import { finishRouteEdit } from "./finish-route-edit.ts";
 import { forwardsRequests, leadToCopies, passThroughPath, routableEdges } from "./pass-through-path.ts";
 import { picksPaths, withoutDeadEnds } from "./route-paths.ts";
 import { forwardingEdges, isAlternative, routeThrough } from "./route-through.ts";
-import { applyConnectionEdit, type JourneyEdge, routableUsesOf } from "./toggle-connection.ts";
+import { applyConnectionEdit, findRoutable, type JourneyEdge, routableUsesOf } from "./toggle-connection.ts";
 
 /** Lists all of a journey's calls, including guesses. A component without connections stays unlisted. */
 export function wholeRouteOf(design: Design, journeyId: string): Route {
@@ -61,7 +61,7 @@ export function findOffRoute(design: Design): OffRoute {
       return role === "source" || isContainer || isJob;
     });
     const reached = reachableFrom(
-      [...starts.map(({ id }) => id), ...[...design.journeys.values()].map(({ source }) => source)],
+      [...idsOf(starts), ...[...design.journeys.values()].map(({ source }) => source)],
       (id) =>
         edgesFrom(design, id).flatMap((edge) =>
           connections.some((unused) => unused.edge === edge) ? [] : edge.target,
@@ -77,10 +77,9 @@ export function findOffRoute(design: Design): OffRoute {
  */
 export const joinRoute: Command<JourneyEdge> = (design, args) => {
   const { journeyId, edgeId } = args;
-  const callerId = design.edges.get(edgeId)?.source ?? "";
-  const chosen = routableEdges(design, callerId).find(({ edge }) => edge.id === edgeId);
+  const chosen = findRoutable(design, edgeId);
   if (chosen === undefined) return rejectUnknownId("edges", edgeId);
-  const toId = chosen.edge.target;
+  const { source: callerId, target: toId } = chosen.edge;
   const isForwarder = forwardsRequests(design, chosen.source);
   if (isForwarder || chosen.source.kind.role === "source") {
     const targets = forwardingEdges(design, journeyId, callerId);

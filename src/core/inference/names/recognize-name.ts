@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { type NameEntry, nameEntries } from "#src/core/component-api/names/name-table.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singularsOf } from "#src/core/util/words.ts";
@@ -68,10 +69,11 @@ function pluralOf(spelling: string): string {
 }
 
 /** Acronyms that aren't component names. */
-const acronyms: ReadonlyMap<string, string> = new Map(
-  "AI B2B B2C CI CD CMS CPU CSV ETA EU GPS GPU HTML HTTP HTTPS ID IP ISP JSON JWT KPI KYC ML OCR OTP PDF PII PIN QA QR RPC RSS SEO SKU SLA SLO TCP TLS UDP UK URL US UUID XML"
-    .split(" ")
-    .map((word) => [word.toLowerCase(), word]),
+const acronyms: ReadonlyMap<string, string> = keyBy(
+  "AI B2B B2C CI CD CMS CPU CSV ETA EU GPS GPU HTML HTTP HTTPS ID IP ISP JSON JWT KPI KYC ML OCR OTP PDF PII PIN QA QR RPC RSS SEO SKU SLA SLO TCP TLS UDP UK URL US UUID XML".split(
+    " ",
+  ),
+  (word) => word.toLowerCase(),
 );
 const lowercaseProducts: ReadonlySet<string> = new Set(["etcd", "mongos", "pgvector", "dbt"]);
 const maxPhraseLength = 5;

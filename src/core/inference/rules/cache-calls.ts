@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import {
   guess,
   hasExplicitShare,
@@ -27,7 +27,7 @@ function calleeOf(node: SketchNode): CalledNode {
   return getOrCreate(callees, node, () => {
     const kind = catalog.get(node.kind);
     const strategy = node.kind === "cache" ? node.record.settings?.["strategy"] : undefined;
-    const expectations = kind?.edges(strategy === undefined ? {} : { strategy }) ?? { incomingMode: "synchronous" };
+    const expectations = kind?.edges(definedFields({ strategy })) ?? { incomingMode: "synchronous" };
     return { node, kind: kind ?? { role: node.role, category: "compute" }, expectations };
   });
 }

@@ -10,7 +10,7 @@ import { replicationLagDistribution } from "#src/core/engine/replication/replica
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { stationResultOf } from "../solved-design.ts";
 import { applyTimeAtInstance } from "./replication-lag.ts";
 
@@ -33,9 +33,7 @@ export function shardReports(context: ShardContext, primary: ResolvedNode, shard
   const reports: ShardReport[] = [];
   for (const [shard, utilization] of ofPrimary.entries()) {
     const loads = ofReplicas.map((each) => each[Math.min(shard, each.length - 1)] ?? null);
-    const replicaUtilization = loads.every((load) => load === null)
-      ? null
-      : Math.max(...loads.map((load) => load ?? 0));
+    const replicaUtilization = loads.every((load) => load === null) ? null : maxOf(loads, (load) => load ?? 0);
     const last = reports.at(-1);
     if (
       last !== undefined &&
