@@ -8,6 +8,7 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type GridOptions, gridLayout, type Placement } from "#src/core/design/layout/grid-layout.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 
 const { isContainer } = kindDirectory;
 const noteGap = 24;
@@ -45,7 +46,7 @@ function placeNotes(design: Design): Placement {
   let y = bounds.y + bounds.height + rowGap;
   for (let start = 0; start < notes.length; start += perRow) {
     const row = notes.slice(start, start + perRow);
-    const height = Math.ceil(Math.max(...row.map((note) => annotationTextHeight(note, width))));
+    const height = Math.ceil(maxOf(row, (note) => annotationTextHeight(note, width)));
     for (const [index, { id }] of row.entries()) {
       positions.set(id, { x: bounds.x + index * (width + noteGap), y });
       sizes.set(id, { width, height });

@@ -5,6 +5,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { colorPalettes, palettes } from "../svg/palette.ts";
 import { addDetails } from "./bracketed-details.ts";
@@ -35,7 +36,7 @@ export function buildExportCanvas(input: ExportInput) {
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
   const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
-  const byId = new Map(nodes.map((outlineNode) => [outlineNode.node.id, outlineNode]));
+  const byId = keyBy(nodes, (outlineNode) => outlineNode.node.id);
   const placed = [...scene.containers.map(({ id, box }) => [id, box] as const), ...scene.nodeBoxes];
   const notes = scene.annotations.filter(({ annotation: { type } }) => type === "note" || type === "text");
   const { panel, canvas } = palettes.light;

@@ -11,6 +11,7 @@ import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.t
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 
 export interface NodeLabel {
   /** The title of the component type. */
@@ -61,11 +62,7 @@ export function createExportLabeler(design: Design, catalog: Catalog, report: An
 }
 
 /** Replaces no-break spaces, so that the text can be searched and edited in the other tool. */
-export const joinDetails = (...details: readonly string[]): string =>
-  details
-    .filter((detail) => detail !== "")
-    .join(", ")
-    .replace(/\s/g, " ");
+export const joinDetails = (...details: readonly string[]): string => joinNonEmpty(details, ", ").replace(/\s/g, " ");
 
 /** Returns the mode and condition that the user set, for a design that has no analysis. */
 function routingOf(edge: DesignEdge): EdgeRouting {

@@ -1,12 +1,13 @@
 import { type DesignReadResult, readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { ascending, definedFields } from "#src/core/util/collections.ts";
+import { ascending, definedFields, keyBy } from "#src/core/util/collections.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import { asList, asRecord, asString, type JsonRecord } from "../import/json-source.ts";
 import { resolveKind } from "../import/resolve-kind.ts";
@@ -84,9 +85,9 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
   const { title, rest, warnings } = drawing;
   const { order, ...file } = asRecord(rest);
   const ids = assignIds([...shapes, ...arrows]);
-  const byId = new Map(shapes.map((shape) => [ids.get(shape.key), shape]));
+  const byId = keyBy(shapes, (shape) => ids.get(shape.key));
   const relativePosition = (parentId: string | undefined, { x, y }: Box) => {
-    const origin = byId.get(parentId)?.box ?? { x: 0, y: 0 };
+    const origin = byId.get(parentId)?.box ?? zeroPoint;
     return { x: x - origin.x, y: y - origin.y };
   };
   const nodes = shapes
@@ -231,7 +232,7 @@ function describeRemoval(path: string): string {
 function assignIds(all: readonly ImportedElement[]): ReadonlyMap<string, string> {
   const uniqueId = createUniqueNamer("-");
   const exportedId = ({ record }: ImportedElement) => asString(asRecord(record)["id"]);
-  const firsts = new Map(all.toReversed().map((found) => [exportedId(found), found]));
+  const firsts = keyBy(all.toReversed(), exportedId);
   firsts.delete("");
   for (const id of firsts.keys()) uniqueId(id);
   return new Map(

@@ -3,6 +3,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
@@ -107,7 +108,7 @@ export function addSchedules(
     const node = design.nodes.get(source);
     if (schedule === undefined || node === undefined) continue;
     const [name, rate] = [node.name ?? source, schedule.isPaused ? 0 : parseSchedule(schedule.text)];
-    const own = [...design.journeys.values()].filter((journey) => journey.source === source);
+    const own = journeysFrom(design, source);
     const old = own.find(({ imported }) => imported?.[scheduleKey] !== undefined);
     const [ratePerSecond, last] = [roundToPeriod(design, rate ?? 0), old?.imported?.[scheduleKey]];
     const fields = { ratePerSecond, imported: { [scheduleKey]: ratePerSecond } };

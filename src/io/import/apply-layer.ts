@@ -3,6 +3,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { reusesPath } from "../text-syntax/connect-hops.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
@@ -45,9 +46,7 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
     draft,
     new Map([...declared.values()].map(({ node, component }) => [node.id, component.sizes ?? {}])),
   );
-  const nodes = new Map(
-    [...declared].map(([key, { component, node }]) => [key, { component, node: draft.nodes.get(node.id) ?? node }]),
-  );
+  const nodes = mapValues(declared, ({ component, node }) => ({ component, node: draft.nodes.get(node.id) ?? node }));
   const ownKeys = new Set([...layer.current.edges.values()].filter(isOwn).map((edge) => parseOrigin(edge)?.key));
   const isReused = (edge: DesignEdge, { connection: { key, totals } }: Link): boolean =>
     totals !== undefined &&

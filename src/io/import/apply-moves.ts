@@ -1,11 +1,12 @@
 import type { Design } from "#src/core/design/document.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
 import { formatOrigin, linkedKeysOf, parseOrigin } from "./provenance.ts";
 
 /** Gives the design's components their new keys, so that an update doesn't treat a rename as an addition. */
 export function applyMoves(design: Design, { components, moves = [] }: ImportedGraph, mainFile: string): Design {
   if (moves.length === 0) return design;
-  const byKey = new Map(components.map((each) => [each.key, each]));
+  const byKey = keyBy(components, (each) => each.key);
   const follow = (key: string, unused = moves): string => {
     const move = unused.find(({ from }) => key.startsWith(from) && /^(?:$|[.[])/.test(key.slice(from.length)));
     if (move === undefined || byKey.has(key)) return key;

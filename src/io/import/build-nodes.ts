@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
@@ -30,7 +30,7 @@ export interface Layer {
 
 /** Returns the components that the user's answers leave in the design, by key. Groups precede their members. */
 export function buildNodes(layer: Layer): ReadonlyMap<string, BuiltNode> {
-  const all = new Map(layer.graph.components.map((component) => [component.key, component]));
+  const all = keyBy(layer.graph.components, (component) => component.key);
   const ids = assignIds([...all.values()], layer);
   const ancestors = new Map(
     [...all.values()].map((component) => [component, groupsAround(component, all, layer.rows)]),

@@ -5,7 +5,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";
@@ -102,7 +102,7 @@ function matchEdges(built: readonly BuiltEdge[], { edges }: Design): ReadonlyMap
   const matches = new Map<DesignEdge, DesignEdge>();
   const free = new Set(edges.values());
   for (const identityOf of edges.size === 0 ? [] : edgeIdentities) {
-    const candidates = new Map([...free].reverse().map((edge) => [identityOf(edge), edge]));
+    const candidates = keyBy([...free].reverse(), identityOf);
     for (const { edge } of built) {
       const match = matches.has(edge) ? undefined : candidates.get(identityOf(edge));
       if (match !== undefined && free.delete(match)) matches.set(edge, match);

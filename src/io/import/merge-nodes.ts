@@ -3,6 +3,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import type { BuiltNode, Layer } from "./build-nodes.ts";
@@ -86,7 +87,7 @@ function repairNode(changed: DesignNode, before: DesignNode, design: Design): De
 function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, layer: Layer, isOwn: IsOwn): Design {
   const { rows, matches } = layer;
   const builtIds = new Set([...built.values()].map(({ node }) => node.id));
-  const leftOutIds = new Set([...matches.values()].map(({ id }) => id));
+  const leftOutIds = new Set(idsOf([...matches.values()]));
   const routedIds = userRoutedEdgeIds(design);
   const usedIds = new Set([
     ...[...design.edges.values()].flatMap(({ id, from, source, target }) =>

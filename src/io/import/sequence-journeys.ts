@@ -14,7 +14,7 @@ import { callsToward } from "#src/core/editing/journeys/route-through.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { directCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, getOrCreate, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { edgesToReplica } from "../text-syntax/connect-hops.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
@@ -128,9 +128,11 @@ function keepReadsAtPrimaries(draft: Draft, { messages }: ImportedSequence, { be
 function keepOtherJourneys(draft: Draft, before: Design, changed: readonly Journey[]): void {
   // An update that changes a file's own connections is meant for all journeys.
   if ([...before.edges].some(([id, edge]) => !sameJson(draft.edges.get(id), edge))) return;
-  const ids = [...before.journeys.values()]
-    .filter(({ id, source }) => changed.every((journey) => journey.id !== id) && callsFrom(before, source).length > 0)
-    .map(({ id }) => id);
+  const ids = idsOf(
+    [...before.journeys.values()].filter(
+      ({ id, source }) => changed.every((journey) => journey.id !== id) && callsFrom(before, source).length > 0,
+    ),
+  );
   if (ids.length === 0) return;
   const { journeys } = keepJourneyCalls(before, inferTraffic(draft.design), ids);
   const kept = [...journeys.values()].filter(
@@ -247,7 +249,7 @@ function checkRoute(
     warn(`The order and number of calls weren't imported. ${routing.problem[0]?.message ?? ""}`);
     return false;
   }
-  const items = routing.value.journeys.find(({ id }) => id === journey.id)?.flow?.sequence.items ?? [];
+  const items = findById(routing.value.journeys, journey.id)?.flow?.sequence.items ?? [];
   for (const { target, items: made } of sequenceCalls(items)) {
     if (!messages.some(({ source }) => idOf(source) === target)) continue;
     const listed = listedCalls(journey, target) ?? [];

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { createCaveat, varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { firstKnown, type RawReading, type RawRun, sumBy } from "./raw-run.ts";
 
@@ -147,7 +148,7 @@ export function findSteps(
     const fifths = [0, 1, 2, 3, 4].map((at) =>
       measure(from + (at * (to - from)) / 5, from + ((at + 1) * (to - from)) / 5),
     );
-    const [low = {}, , , , high = {}] = fifths.sort((a, b) => firstKnown(a.rate) - firstKnown(b.rate));
+    const [low = {}, , , , high = {}] = fifths.sort(ascending((item) => firstKnown(item.rate)));
     const isSlowdown = isOutperformed(low, high, Math.sqrt(firstKnown(high.rate) / firstKnown(low.rate)));
     return isSlowdown ? byUsers : { steps: [], caveats: [varyingRateCaveat] };
   };

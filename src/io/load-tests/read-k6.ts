@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../import/json-source.ts";
 import { varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { signatures } from "./detect-load-test.ts";
@@ -21,10 +22,10 @@ function parseScenario(line: string): Scenario {
 /** The header omits the stages, so this compares the iterations with those of a run that stays at the peak rate. */
 function hasRateStages(scenarios: readonly Scenario[], iterations: number): boolean {
   const rateAt = (time: number) => sumBy(scenarios, ({ rate, start, end }) => (start <= time && time < end ? rate : 0));
-  const peak = Math.max(...scenarios.map(({ start }) => rateAt(start)));
+  const peak = maxOf(scenarios, ({ start }) => rateAt(start));
   const planned = sumBy(scenarios, ({ rate, start, end }) => rate * (end - start));
   const total = scenarios.some(({ hasStages }) => hasStages) ? iterations || 0 : planned;
-  return scenarios.length > 0 && total < 0.9 * peak * Math.max(...scenarios.map(({ end }) => end));
+  return scenarios.length > 0 && total < 0.9 * peak * maxOf(scenarios, ({ end }) => end);
 }
 
 /** Only arrival-rate executors drop iterations under load, or leave many of their virtual users idle. */

@@ -1,4 +1,4 @@
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { ascending, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { createCaveat, roundedStampsCaveat } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
@@ -85,7 +85,7 @@ export class SampleLog {
 
   summarize(): RawRun {
     const all = [...this.#starts.keys()];
-    const timed = all.filter((index) => this.#startOf(index) >= 0).sort((a, b) => this.#startOf(a) - this.#startOf(b));
+    const timed = all.filter((index) => this.#startOf(index) >= 0).sort(ascending((item) => this.#startOf(item)));
     const hasTimes = this.#hasExactStamps && timed.length >= 0.99 * all.length;
     const periods = hasTimes ? this.#splitAtGaps(timed) : [];
     const found = periods.map((period) => this.#findSteps(period, periods.length > 1));

@@ -5,6 +5,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decompress } from "../png-design.ts";
 import { repairFragment } from "./repair-fragment.ts";
@@ -51,10 +52,10 @@ export function withoutNotes(design: Design): Design {
     !isNote(id) && !ends.some((end) => "at" in end && isNote(end.at));
   return {
     ...omit(design, "about"),
-    nodes: new Map([...design.nodes].map(([id, node]) => [id, omit(omit(node, "reason"), "failureAnswers")])),
+    nodes: mapValues(design.nodes, (node) => omit(omit(node, "reason"), "failureAnswers")),
     annotations: new Map([...design.annotations].filter(([, annotation]) => isRetained(annotation))),
     decisions: new Map([...design.decisions].filter(([, { accepts }]) => accepts !== undefined)),
-    endpoints: new Map([...design.endpoints].map(([id, endpoint]) => [id, omit(endpoint, "summary")])),
+    endpoints: mapValues(design.endpoints, (endpoint) => omit(endpoint, "summary")),
     images: new Map(),
   };
 }

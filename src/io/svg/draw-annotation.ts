@@ -1,8 +1,7 @@
 import type { Annotation, DesignImage } from "#src/core/design/document.ts";
 import { annotationFont, annotationPadding, wrapAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import { arrowSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
+import type { Box, LineSegment } from "#src/core/design/geometry/box.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { dashes, drawArrowhead } from "./draw-edge.ts";

@@ -16,6 +16,7 @@ import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import type { Severity } from "#src/core/results/finding.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawBar, drawCardMetrics, drawCompactMetrics, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
@@ -42,7 +43,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   const header = { ...box, height: isNameOnly ? box.height : cardScales[level].headerHeight + 1 };
   const bodyPalette = journeyRole === "off-path" ? { ...palette, ink: palette.muted } : palette;
   return [
-    `<g><title>${escapeXml([card.name, card.caption].filter((text) => text !== "").join(", "))}</title>`,
+    `<g><title>${escapeXml(joinNonEmpty([card.name, card.caption], ", "))}</title>`,
     hasMetricText(level) ? drawSheets(box, card, palette) : "",
     drawFace(box, header.height, card, journeyRole, palette),
     drawHeader(header, drawn, { ...options, isSketch }, palette),

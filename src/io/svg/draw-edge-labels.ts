@@ -1,10 +1,12 @@
 import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { type ChipShape, chipGap, markWidth } from "#src/core/design/geometry/chip-shapes.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
@@ -21,7 +23,7 @@ export function drawEdgeLabels(
   const { chip, lines, height, scale } = shape;
   if (scale !== 1) {
     const unscaled = { ...shape, height: height / scale, scale: 1 };
-    const svg = drawEdgeLabels(text, { center: { x: 0, y: 0 }, shape: unscaled }, isAlert, palette);
+    const svg = drawEdgeLabels(text, { center: zeroPoint, shape: unscaled }, isAlert, palette);
     return `<g transform="translate(${num(center.x)} ${num(center.y)}) scale(${scale})">${svg}</g>`;
   }
   const colors = isAlert
@@ -37,11 +39,7 @@ export function drawEdgeLabels(
   const guess = chip === undefined ? "" : drawGuessChip(boxAt(top, chip.width, chip.height), chip.lines, colors);
   if (lines.length === 0) return withTooltip(guess, text.chip, chip?.lines ?? []);
   const offset = chip === undefined ? 0 : chip.height + chipGap;
-  const box = boxAt(
-    top + offset,
-    Math.max(...lines.map((line) => textWidth(line, size))) + 2 * paddingX,
-    height - offset,
-  );
+  const box = boxAt(top + offset, maxOf(lines, (line) => textWidth(line, size)) + 2 * paddingX, height - offset);
   const label =
     svgRect(box, radius, `fill="${colors.panel}" stroke="${colors.line}"`) + drawLines(center.x, box.y, lines, colors);
   return (chip === undefined ? "" : withTooltip(guess, text.chip, chip.lines)) + withTooltip(label, text.label, lines);

@@ -6,7 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
-import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Hop } from "./connect-hops.ts";
@@ -68,7 +68,7 @@ export function listVisits(hops: readonly Hop[]): ReadonlyMap<string, readonly V
     if (repeated === undefined) visit.requests.push({ from, index });
     current.set(hop.target, visit);
   }
-  return new Map([...visits].map(([id, own]) => [id, withoutRepeats(own)]));
+  return mapValues(visits, (own) => withoutRepeats(own));
 }
 
 /**

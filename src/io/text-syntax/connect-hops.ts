@@ -8,7 +8,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { passThroughPath, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { groupBy, indexById } from "#src/core/util/collections.ts";
+import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 import type { EdgePlanner, PlannedEdge } from "./edge-planner.ts";
@@ -141,8 +141,9 @@ export function connectHops(
 
 /** Returns the hops that have no path. The hops of all blocks count, so the order of the blocks doesn't matter. */
 function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
-  const missing = new Map(
-    hops.filter((hop) => directEdge(draft, hop) === undefined).map((hop) => [`${hop.source} ${hop.target}`, hop]),
+  const missing = keyBy(
+    hops.filter((hop) => directEdge(draft, hop) === undefined),
+    (hop) => `${hop.source} ${hop.target}`,
   );
   if (missing.size === 0) return [];
   const edges = new Map<string, DesignEdge>(draft.edges);

@@ -1,7 +1,7 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Mention } from "./plan-text.ts";
@@ -20,7 +20,7 @@ export function formatUndoLabel(
 ): string {
   if (blocks.length > 0)
     return `${blocks.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatJourneys(blocks)}`;
-  const nameOf = (id: string) => nodes.find((node) => node.id === id)?.name || design.nodes.get(id)?.name || id;
+  const nameOf = (id: string) => findById(nodes, id)?.name || design.nodes.get(id)?.name || id;
   const newNames = nodes.filter(({ id }) => !design.nodes.has(id)).map(({ id }) => nameOf(id));
   if (newNames.length > 0) return `Add ${formatNames(newNames)}`;
   const newEdges = edges.filter(({ id }) => !design.edges.has(id));
@@ -34,7 +34,7 @@ export function formatUndoLabel(
   const [first] = moved;
   if (first?.parent !== undefined)
     return `Move ${formatNames(moved.map(({ id }) => nameOf(id)))} into ${nameOf(first.parent)}`;
-  const changed = new Set([...nodes.map(({ id }) => id), ...journeys.map(({ source }) => source)]);
+  const changed = new Set([...idsOf(nodes), ...journeys.map(({ source }) => source)]);
   if (changed.size > 0) return `Change ${formatNames([...changed].map(nameOf))}`;
   if (edges.length > 0) return `Change ${formatQuantity(edges.length, "connection")}`;
   return annotations.length === 0 ? "Change design settings" : `Add ${formatQuantity(annotations.length, "note")}`;
@@ -55,7 +55,7 @@ export function formatNotice({ nodes, edges }: RecordBatch, design: Design, bloc
     items.length > 0 && `Added ${joinWithAnd(items)}.`,
     unrated.length > 0 && `Set a rate for ${formatNames(unrated.map(({ id, name = id }) => name))} under Journeys.`,
   ];
-  return sentences.filter(Boolean).join(" ") || "Updated the design.";
+  return joinNonEmpty(sentences, " ") || "Updated the design.";
 }
 
 /** Returns the existing components that move into a group. */
@@ -98,7 +98,7 @@ export function summarizePlan(
   const parentIds = new Set(moved.map(({ parent = "" }) => parent));
   const into = [...parentIds].map((parentId) => {
     const inside = moved.filter(({ parent }) => parent === parentId);
-    const name = nodes.find(({ id }) => id === parentId)?.name || design.nodes.get(parentId)?.name || parentId;
+    const name = findById(nodes, parentId)?.name || design.nodes.get(parentId)?.name || parentId;
     return `${formatNames(inside.map(({ id, name = id }) => name))} into ${name}`;
   });
   const changes = nodes.filter((node) => isChanged(node, design)).length + edges.length - newEdges;

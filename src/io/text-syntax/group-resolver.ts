@@ -3,7 +3,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { tierOf } from "#src/core/inference/orient-lines.ts";
 import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, idsOf } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
@@ -49,7 +49,7 @@ export class GroupResolver {
     const names = formatNameList(members.map((member) => member.name ?? member.id));
     const chosen = members.length === 1 ? names : `${formatQuantity(members.length, "member")}: ${names}`;
     const note = `The connection ${end === "source" ? "from" : "to"} ${group?.name || id} applies to ${chosen}.`;
-    return { ids: members.map((member) => member.id), note };
+    return { ids: idsOf(members), note };
   }
 
   #choose(group: string, end: keyof Link, other: string): readonly Member[] {
@@ -59,7 +59,7 @@ export class GroupResolver {
       end === "target" ? isUsualCall(otherKind, kind) : isUsualCall(kind, otherKind),
     );
     const all = fitting.length > 0 ? fitting : members;
-    const ids = new Set(all.map(({ id }) => id));
+    const ids = new Set(idsOf(all));
     this.#links ??= [...this.#findLinks()];
     const inner = new Set(
       this.#links.filter(({ source, target }) => ids.has(source) && ids.has(target)).map((link) => link[end]),

@@ -5,6 +5,7 @@ import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts"
 import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { isListedWithout, listedCalls, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
 import { forwardsRequests, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
@@ -71,7 +72,7 @@ export function carriedFields(design: Design, journey: Journey, edge: DesignEdge
 /** Whether a CDN or caching proxy forwards every request, because the call through it or its connection says "always". */
 export function bypassesCache(design: Design, edgeId: string, through: CallFields | undefined): boolean {
   const edge = design.edges.get(edgeId);
-  if (edge === undefined || catalog.get(design.nodes.get(edge.source)?.kind ?? "")?.role !== "cache") return false;
+  if (edge === undefined || kindOfNode(design, catalog, edge.source)?.role !== "cache") return false;
   return through?.condition === "always" || userSettings(edge)["condition"] === "always";
 }
 

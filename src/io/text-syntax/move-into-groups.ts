@@ -3,7 +3,7 @@ import { zoneAndRegion } from "#src/core/compile/resolve/network-distance.ts";
 import { runsInZones, zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import { withContainerPadding } from "#src/core/design/commands/update-containment.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, offsetBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/layout/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
@@ -57,7 +57,7 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
       if (node === undefined) continue;
       const { position: _, ...unpositioned } = node;
       if (wrapsInPlace && box !== undefined)
-        nodes.set(id, { ...unpositioned, position: { x: box.x - groupBounds.x, y: box.y - groupBounds.y } });
+        nodes.set(id, { ...unpositioned, position: offsetBetween(groupBounds, box) });
       else {
         nodes.set(id, unpositioned);
         unplaced.add(id);

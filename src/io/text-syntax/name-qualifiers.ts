@@ -8,6 +8,7 @@ import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { findKindByName, recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singular } from "#src/core/util/words.ts";
@@ -119,7 +120,7 @@ function choosePreset(baseName: string, qualifier: string, namedKind: string | n
 /** Returns the preset ID closest to a misspelled one, or null if the text doesn't resemble an ID. */
 export function suggestPresetId(text: string): string | null {
   const presets = catalog.get(/^([a-z-]+)\//.exec(text)?.[1] ?? "")?.presets ?? [];
-  const ids = presets.map(({ id }) => id);
+  const ids = idsOf(presets);
   return findClosestMatch(text, ids) ?? ids.find((id) => id.startsWith(text)) ?? null;
 }
 

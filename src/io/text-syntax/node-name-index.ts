@@ -1,5 +1,5 @@
 import type { DesignNode } from "#src/core/design/document.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 interface NodeQuery {
@@ -58,7 +58,7 @@ export class NodeNameIndex {
       .filter((node) => fits(node) && isInScope(node));
     const inside = found.filter(({ parent }) => parentGroup !== null && parent === parentGroup.id);
     const candidates = inside.length > 0 ? inside : found;
-    if (candidates.length > 1) this.ties.push(candidates.map(({ id }) => id));
+    if (candidates.length > 1) this.ties.push(idsOf(candidates));
     return candidates.find(({ id }) => this.#selected.has(id)) ?? candidates.at(-1) ?? null;
   }
 

@@ -1,3 +1,4 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { locateFacts, readLeadingFacts, splitName } from "./facts/split-name.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
@@ -107,7 +108,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   return {
     component: {
       at: at.to > at.from ? at : { from: start, to: from + rawText.trimEnd().length },
-      name: inQuotes === null ? plain : [inQuotes, plain].filter((word) => word !== "").join(" "),
+      name: inQuotes === null ? plain : joinNonEmpty([inQuotes, plain], " "),
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,
       ...(typeText && { typeText }),

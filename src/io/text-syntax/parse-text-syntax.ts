@@ -371,8 +371,7 @@ class TextSyntaxParser {
     const text = decodeLineBreaks(content).trim();
     if (text === "") return;
     const { groupIndex } = this.#scope;
-    const anchor =
-      nodeIndex === undefined ? (groupIndex === undefined ? {} : { parentIndex: groupIndex }) : { nodeIndex };
+    const anchor = nodeIndex === undefined ? definedFields({ parentIndex: groupIndex }) : { nodeIndex };
     this.#notes.push({ at, text, ...anchor });
   }
 }

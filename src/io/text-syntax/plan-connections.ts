@@ -1,7 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, idsOf } from "#src/core/util/collections.ts";
 import { connectHops, type Hop, toHops } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
 import { EdgePlanner, type PlannedEdge } from "./edge-planner.ts";
@@ -167,7 +168,7 @@ function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End
     ...text
   } = (end.label ?? end.flow) === undefined ? start : end;
   // A queue consumer gets every message, so "reads from kafka" must not restrict the connection to read requests.
-  const isConsumer = meaning === "reads" && catalog.get(draft.nodes.get(end.node)?.kind ?? "")?.role === "broker";
+  const isConsumer = meaning === "reads" && kindOfNode(draft, catalog, end.node)?.role === "broker";
   return {
     at,
     meaning,
@@ -198,5 +199,5 @@ function callsOf(node: string, { fraction }: Omit<CallOptions, "text">, { edges 
   const calls = [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
   const incoming = calls.filter(({ target }) => target === node);
   const own = incoming.length > 0 || fraction !== undefined ? incoming : calls.filter(({ source }) => source === node);
-  return own.map(({ id }) => id);
+  return idsOf(own);
 }

@@ -3,7 +3,7 @@ import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, keyBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import { callFactKeys } from "./facts/fact-meanings.ts";
@@ -117,8 +117,9 @@ function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: (warning: P
 /** Lets a line name a group before the line that has the group's braces. */
 function withGroupReferences(nodes: readonly ParsedNode[], { before }: Draft): readonly ParsedNode[] {
   const keyOf = ({ name = "" }: { readonly name?: string }): string => normalizeForSearch(name);
-  const groups = new Map(
-    nodes.filter(({ isGroup, name }) => isGroup && name !== "").map((node) => [keyOf(node), node]),
+  const groups = keyBy(
+    nodes.filter(({ isGroup, name }) => isGroup && name !== ""),
+    keyOf,
   );
   if (groups.size === 0) return nodes;
   // A component can have the same name as a group, as in "api { api }".

@@ -2,14 +2,14 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import type { LineSegment, Size } from "#src/core/design/geometry/box.ts";
+import { type Box, boxBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedNote, ParsedText } from "./parsed-text.ts";
 
@@ -70,7 +70,7 @@ export class NotePlanner {
     return { ...note, size: { width: nodeSize.width, height: annotationTextHeight(note, nodeSize.width) } };
   }
 
-  #pin(annotation: Annotation, nodeId: string, position: { readonly x: number; readonly y: number }): void {
+  #pin(annotation: Annotation, nodeId: string, position: Position): void {
     this.#draft.annotations.set(annotation.id, { ...annotation, pinnedTo: nodeId, position });
   }
 
@@ -96,7 +96,7 @@ export class NotePlanner {
     const lines = [...routeEdges(obstacles, styledEdges(this.#draft.design, catalog)).values()].flatMap(({ points }) =>
       points.slice(1).map((to, index) => boxOfLine([points[index] ?? to, to])),
     );
-    let y = Math.max(bounds.y + bounds.height, ...taken.map((box) => box.y + box.height)) + noteGap;
+    let y = maxOf(taken, (box) => box.y + box.height, bounds.y + bounds.height) + noteGap;
     for (const { annotation, nodeId } of this.#later) {
       const box = nodeId === null ? undefined : boxes.get(nodeId);
       if (nodeId === null || box === undefined) {
@@ -144,10 +144,5 @@ function findFreePosition(nodeBox: Box, size: Size, taken: readonly Box[], lines
 }
 
 function boxOfLine([from, to]: LineSegment): Box {
-  return {
-    x: Math.min(from.x, to.x),
-    y: Math.min(from.y, to.y),
-    width: Math.abs(to.x - from.x),
-    height: Math.abs(to.y - from.y),
-  };
+  return boxBetween(from, to);
 }

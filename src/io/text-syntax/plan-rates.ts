@@ -5,6 +5,7 @@ import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
 import { confirmGuesses, singleRateRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "./design-draft.ts";
@@ -48,7 +49,7 @@ export function planRates(
 
 /** Sets the total request rate that a component sends. Returns false if there's no way to divide it. */
 function setTotal(node: DesignNode, ratePerSecond: number, draft: Draft, note: (text: string) => void): boolean {
-  const journeys = [...draft.journeys.values()].filter(({ source }) => source === node.id);
+  const journeys = journeysFrom(draft, node.id);
   const [only] = journeys;
   // A total doesn't override the other rates in its own text.
   const isEdit = journeys.every((journey) => draft.before.journeys.get(journey.id) === journey);

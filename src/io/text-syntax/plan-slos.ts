@@ -1,6 +1,6 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { appendTo, definedFields, keyBy, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Draft } from "./design-draft.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
@@ -30,7 +30,7 @@ export function planSlos(
       const upstream = new Set([node.id]);
       for (const id of upstream) for (const caller of callers.get(id) ?? []) upstream.add(caller);
       journeys = all.filter(({ source }) => upstream.has(source));
-      const sources = [...new Set(journeys.map(({ source }) => draft.nodes.get(source)?.name ?? source))];
+      const sources = unique(journeys.map(({ source }) => draft.nodes.get(source)?.name ?? source));
       const text =
         sources.length === 0
           ? "This SLO is ignored because no traffic reaches it. Add a rate, as in “users 1k/s p99 < 200ms”."
@@ -44,7 +44,7 @@ export function planSlos(
 function findCallers({ edges }: Draft): ReadonlyMap<string, readonly string[]> {
   const callers = new Map<string, string[]>();
   for (const { source, target, drawnOnly } of edges.values()) {
-    if (drawnOnly !== true) callers.set(target, [...(callers.get(target) ?? []), source]);
+    if (drawnOnly !== true) appendTo(callers, target, source);
   }
   return callers;
 }
@@ -59,8 +59,9 @@ export function withSlos(
     warn({ at, text: "Availability can't be above 100%, so these SLOs are ignored." });
     return journey;
   }
-  const byPercentile = new Map(
-    [...(journey.latencyTargets ?? []), ...(latencyTargets ?? [])].map((target) => [target.percentile, target]),
+  const byPercentile = keyBy(
+    [...(journey.latencyTargets ?? []), ...(latencyTargets ?? [])],
+    (target) => target.percentile,
   );
   return {
     ...journey,

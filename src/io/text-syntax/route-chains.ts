@@ -4,7 +4,7 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { edgesOffPath } from "#src/core/inference/rules/client-paths.ts";
 import { createSketch, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
-import { appendTo, getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedArrow, ParsedText } from "./parsed-text.ts";
@@ -37,7 +37,7 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
   const visits = new Set<string>();
   const changes = new Map<SketchEdge, Set<string>>();
   const skippersOf = (edge: SketchEdge): Set<string> => getOrCreate(changes, edge, () => new Set(edge.skippedBy));
-  const steps = new Map(links.map((link) => [`${link.caller} ${link.at}`, link]));
+  const steps = keyBy(links, (link) => `${link.caller} ${link.at}`);
   for (const { clients: own, caller: callerId, at } of steps.values()) {
     const caller = nodes.get(callerId);
     if (caller === undefined || own.length === 0) continue;

@@ -3,6 +3,7 @@ import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
 import { allowsGuesses, type Guessable, isGuessed } from "#src/core/design/guesses.ts";
+import { ownField } from "#src/core/design/json-value.ts";
 import type { RouteEntry } from "#src/core/design/route.ts";
 import { appendTo, ascending, groupBy, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -166,7 +167,7 @@ class DesignWriter {
     for (const [path, value] of [...named].sort(ascending(([each]) => order.indexOf(each)))) {
       // The other fields are in the statement's head, or only affect the diagram.
       if (!order.includes(path) && !path.includes(".")) continue;
-      const rule = Object.hasOwn(guessed, guessKeyOf(path)) ? guessed[guessKeyOf(path)] : undefined;
+      const rule = ownField(guessed, guessKeyOf(path));
       const isDetail = rule ? /^settings\.|^drawnOnly$/ : /^(?:from|reason|measurements|calibrated|estimated)$/;
       if (this.#isBrief && isDetail.test(path)) continue;
       const item = path === "kind" && kind ? kind.title.toLowerCase() : writeFact(path, value, fields);

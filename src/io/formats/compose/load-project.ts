@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, keyBy, mapValues } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf, isRelativePath, joinPath } from "../../import/paths.ts";
@@ -19,7 +19,7 @@ const mergeItems: MergeRules["mergeItems"] = (base, override, key) => {
   // A mount replaces the one with the same target.
   const idOf = (item: YamlNode): unknown =>
     (/^(?:volumes|configs)$/.test(key) && (textAt(item, "target") ?? item.text?.split(":")[1])) || (item.text ?? item);
-  return [...new Map([...base, ...override].map((item) => [idOf(item), item])).values()];
+  return [...keyBy([...base, ...override], idOf).values()];
 };
 const noVariables: Environment = new Map();
 
@@ -198,7 +198,7 @@ export class ProjectLoader {
     if (fields !== undefined)
       return {
         ...node,
-        fields: new Map([...fields].map(([key, value]) => [key, this.#substitute(value, environment)])),
+        fields: mapValues(fields, (value) => this.#substitute(value, environment)),
       };
     if (text === undefined || !text.includes("$")) return node;
     const result = interpolate(text, (name) => environment.get(name)?.text);

@@ -1,4 +1,4 @@
-import { definedFields, minBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, keyBy, minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { baseName } from "../../import/paths.ts";
 import { configFile } from "../../import/size-limits.ts";
@@ -103,7 +103,7 @@ function readVariables(
   { environment, loader }: Project,
   defaults: readonly Variable[] = [],
 ): Variable[] {
-  const variables = new Map(defaults.map((variable) => [variable.name, variable]));
+  const variables = keyBy(defaults, (variable) => variable.name);
   for (const file of itemsAt(service, filesKey)) {
     const path = file.text ?? textAt(file, "path") ?? "";
     const outer = textAt(file, "format") === "raw" ? "raw" : [environment, variables];

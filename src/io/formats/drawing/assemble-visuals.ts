@@ -1,9 +1,9 @@
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
-import { areaOf, distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
+import { distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
 import { namesGroup, roleOfName } from "./type-clues.ts";
 import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
@@ -116,9 +116,7 @@ function mergeCard(card: Visual, members: readonly Visual[], texts: readonly Vis
   const pieces = card.children.filter(({ role, absorbedBy }) => absorbedBy === undefined && role !== "note");
   const labeled = new Set([...members, ...texts]);
   const labels = [card, ...pieces.filter((piece) => labeled.has(piece))].map(({ label }) => label);
-  card.label = unique(labels)
-    .filter((label) => label !== "")
-    .join("\n\n");
+  card.label = joinNonEmpty(unique(labels), "\n\n");
   spend(card.label.length);
   card.icon = pieces.find(({ icon }) => icon !== undefined)?.icon ?? card.icon;
   for (const piece of pieces) if (wholeOf(card) !== piece) absorb(card, piece);

@@ -1,8 +1,8 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { addTo } from "#src/core/util/collections.ts";
-import { areaOf, boxAt, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
+import { boxAt, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
 import { absorb, isDrawn, type Visual } from "./visual.ts";
 

@@ -1,6 +1,7 @@
+import { areaOf } from "#src/core/design/geometry/box.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
-import { areaOf, distanceBetween, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
+import { distanceBetween, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isOnlySizes } from "./read-sizes.ts";
 import { roleOfName } from "./type-clues.ts";
 import { absorb, isDrawn, type Visual, wholeOf } from "./visual.ts";

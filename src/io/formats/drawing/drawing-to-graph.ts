@@ -1,3 +1,4 @@
+import { areaOf } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
@@ -14,7 +15,7 @@ import type {
 } from "../../import/imported-graph.ts";
 import { adjoiningGap } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
-import { areaOf, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
+import { distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
 import { guessFromPosition, unlabeledName } from "./guess-from-position.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
 import { readSizes, withoutCount } from "./read-sizes.ts";

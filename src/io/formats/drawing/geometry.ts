@@ -4,7 +4,6 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 
-export const areaOf = ({ width, height }: Box): number => width * height;
 export const boxAt = ({ x, y }: Position): Box => ({ x, y, width: 0, height: 0 });
 
 /** Returns the horizontal distance between two boxes, or the negated width of their overlap. */

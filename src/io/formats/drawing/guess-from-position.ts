@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, keyBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
@@ -20,7 +20,7 @@ export function guessFromPosition(graph: ImportedGraph): ImportedGraph {
     .filter(({ skipped }) => skipped === undefined)
     .map((one) => ({ ...one, ...resolveKind(one) }))
     .map((one) => ({ ...one, role: drawnRoleOf(one.kind), isFrontend: frontendName.test(one.name) }));
-  const byKey = new Map(nodes.map((node) => [node.key, node]));
+  const byKey = keyBy(nodes, (node) => node.key);
   const members = groupBy(nodes, ({ parent }) => parent);
   const expand = (key: string) => members.get(key)?.slice(0, maxMembers) ?? byKey.get(key) ?? [];
   const calls = graph.connections

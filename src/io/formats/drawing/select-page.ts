@@ -1,5 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
@@ -86,7 +87,7 @@ const boundsOf = (items: readonly { readonly box?: Box }[]): Box =>
 /** Returns the separate diagrams on a canvas from top to bottom, or none if it has only one. */
 function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
   const { components, connections, notes = [] } = graph;
-  const byKey = new Map(components.map((component) => [component.key, component]));
+  const byKey = keyBy(components, (component) => component.key);
   const neighbors = new Map(components.map(({ key }): [string, string[]] => [key, []]));
   const ties = [...connections, ...components.map(({ key, parent = key }) => ({ source: key, target: parent }))];
   for (const { source, target } of ties) {

@@ -1,9 +1,9 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, keyBy } from "#src/core/util/collections.ts";
 import type { Shape } from "./drawing.ts";
-import { areaOf, boxAt, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
+import { boxAt, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 
 /** A thing that a person sees in a drawing. It starts as one shape, and absorbs its caption and other pieces. */
 export interface Visual {
@@ -77,7 +77,7 @@ export function nestShapes(shapes: readonly Shape[]): Visual[] {
       absorbedBy: undefined,
     }),
   );
-  const byKey = new Map(visuals.map((visual) => [visual.shape.key, visual]));
+  const byKey = keyBy(visuals, (visual) => visual.shape.key);
   const findNear = indexByBox(
     visuals.filter(({ shape }) => canEnclose(shape)),
     1,

@@ -3,7 +3,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, maxOf } from "#src/core/util/collections.ts";
 import { tryParseJson } from "../../import/json-source.ts";
 import { type Drawing, type Line, type LineEnd, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { rotate } from "../drawing/geometry.ts";
@@ -222,7 +222,7 @@ function toShape(cell: Cell, box: Box): Shape {
   const { key, line, label, record, style, fontSize } = cell;
   const form = formOf(cell);
   const rows = label.split("\n", 10).filter((row) => row !== "");
-  const width = Math.max(0, ...rows.map((row) => textWidth(row.slice(0, 100), fontSize)));
+  const width = maxOf(rows, (row) => textWidth(row.slice(0, 100), fontSize), 0);
   const height = rows.length * fontSize * 1.25;
   const align = (setting: string | undefined, start: number, free: number) =>
     start +

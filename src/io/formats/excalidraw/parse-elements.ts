@@ -3,6 +3,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import {
   asRecord,
@@ -57,7 +58,7 @@ export function parseElements(text: string): Result<readonly Element[], { messag
   for (const { 1: id, index } of text.matchAll(/"id"\s*:\s*"([^"]{0,100})"(?!\s*(?:,\s*"type"\s*:\s*"\w+"\s*)?\})/g))
     if (!lines.has(id)) lines.set(id, lineAt(index));
   const parsed = all.map((fields, index) => parseElement(fields, index, lines.get(fields["id"]) ?? 1));
-  return succeed([...new Map(parsed.map((element) => [element.key, element])).values()]);
+  return succeed([...keyBy(parsed, (element) => element.key).values()]);
 }
 
 function payloadOf(svg: string): string {

@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { appendTo, ascending } from "#src/core/util/collections.ts";
+import { appendTo, ascending, keyBy } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { boxAt, distanceBetween, findCheapest } from "../drawing/geometry.ts";
@@ -29,7 +29,7 @@ export const customDataOf = ({ fields }: Element) => asRecord(fields["customData
 
 /** Converts the elements of a scene to shapes and lines. A library icon, which is a group of strokes, becomes one shape. */
 export function readDrawing(elements: readonly Element[]): Drawing {
-  const byKey = new Map(elements.map((element) => [element.key, element]));
+  const byKey = keyBy(elements, (element) => element.key);
   const containers = new Map<string, string>();
   for (const { key, fields } of elements) {
     for (const { id, type } of asRecords(fields["boundElements"]))

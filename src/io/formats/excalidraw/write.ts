@@ -3,6 +3,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { palettes } from "../../svg/palette.ts";
 import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
@@ -135,7 +136,7 @@ function buildTextElements(containerId: string, originalText: string, box: Box, 
     }
     return wrapped;
   });
-  const [width, height] = [Math.ceil(Math.max(...lines.map(widthOf))), lines.length * fontSize * lineHeight];
+  const [width, height] = [Math.ceil(maxOf(lines, widthOf)), lines.length * fontSize * lineHeight];
   const isInCorner = form === "zone" || form === "note";
   const [left, top] = isInCorner ? [padding, padding] : [(box.width - width) / 2, (box.height - height) / 2];
   return [

@@ -1,4 +1,4 @@
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, mapValues } from "#src/core/util/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { callFunction } from "./functions.ts";
 import { type Block, type Expression, type Loop, parseTemplate, SourceError } from "./parse-hcl.ts";
@@ -97,7 +97,7 @@ export class Evaluator {
     if (Array.isArray(value))
       return callFunction(type.name === "set" ? "toset" : "tolist", [value.map((item) => this.convert(item, inner))]);
     if (!(value instanceof Map)) return value;
-    if (type.name !== "object") return new Map([...value].map(([key, item]) => [key, this.convert(item, inner)]));
+    if (type.name !== "object") return mapValues(value, (item) => this.convert(item, inner));
     const argsOf = (node?: Expression): readonly Expression[] => (node?.type === "call" ? node.args : []);
     return new Map(
       argsOf(inner)
@@ -161,7 +161,7 @@ export class Evaluator {
     }
     if (gaps.length > 0) return marksOf([gaps, results]);
     if (key === undefined) return results.get("") ?? [];
-    return groups ? results : new Map([...results].map(([name, [item = null]]) => [name, item]));
+    return groups ? results : mapValues(results, ([item = null]) => item);
   }
 
   private readFile(path: Value, variables: Value): Value {

@@ -1,5 +1,5 @@
 import { parse as parseYaml } from "yaml";
-import { sumBy } from "#src/core/util/collections.ts";
+import { keyBy, sumBy } from "#src/core/util/collections.ts";
 import {
   asWhole,
   entriesOf,
@@ -95,7 +95,7 @@ const collections: Table<Value> = {
   compact: (list) => ifCountable(itemsOf(list).filter((item) => !isEmpty(item))),
   concat: (...lists) => lists.flatMap(itemsOf),
   contains: (list, item) => indexOf(list, item) >= 0 || ifKnown(itemsOf(list), () => false),
-  distinct: (list) => [...new Map(itemsOf(list).map((item) => [identityOf(item), item])).values()],
+  distinct: (list) => [...keyBy(itemsOf(list), identityOf).values()],
   element: (list, index) => itemsOf(list).at(Number(index) % itemsOf(list).length) ?? invalid,
   flatten: (list) => ifCountable(flatten(list)),
   index: (list, item) => (indexOf(list, item) < 0 ? invalid : indexOf(list, item)),

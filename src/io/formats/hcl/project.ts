@@ -1,4 +1,4 @@
-import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { baseName, folderOf, isRelativePath, isTerraformPath, joinPath } from "#src/io/import/paths.ts";
@@ -115,11 +115,11 @@ export class Project {
     return getOrCreate(this.modules, folder, () => {
       const given = this.sources.get(folder) ?? [];
       const names = given.length === 0 ? ["main", "variables", "locals", "outputs"] : ["variables", "locals"];
-      const files = [...new Set([...names.flatMap((name) => this.findFile(folder, `${name}.tf`) ?? []), ...given])];
+      const files = unique([...names.flatMap((name) => this.findFile(folder, `${name}.tf`) ?? []), ...given]);
       if (given.length === 0) this.partialFolders.add(folder);
       const blocks = new Map<string, Block>();
       let error: unknown;
-      for (const file of files.sort((a, b) => Number(isOverride(a)) - Number(isOverride(b))))
+      for (const file of files.sort(ascending((item) => Number(isOverride(item)))))
         try {
           for (const block of parseHcl(file).blocks)
             for (const name of block.type === "locals" ? block.attributes.keys() : [block.labels.join(".")]) {

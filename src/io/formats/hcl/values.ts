@@ -1,4 +1,4 @@
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { keyBy, sumBy, unique } from "#src/core/util/collections.ts";
 
 /**
  * A string can contain marks, delimited by private-use characters: a reference to a resource, and a gap with the reason
@@ -38,7 +38,7 @@ export const isTrue = (value: Value): boolean => /^(?:true|1)$/.test(toPlainText
 const sets = new WeakSet<Value[]>();
 
 export function toSet(items: readonly Value[]): Value[] {
-  const set = itemsOf(new Map(items.map((item) => [identityOf(item).replace(/"$/, ""), item])));
+  const set = itemsOf(keyBy(items, (item) => identityOf(item).replace(/"$/, "")));
   if (set.every((item) => typeof item === "number")) set.sort((a, b) => a - b);
   sets.add(set);
   return set;

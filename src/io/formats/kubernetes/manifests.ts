@@ -1,3 +1,4 @@
+import { keyBy } from "#src/core/util/collections.ts";
 import type { ImportWarning } from "#src/io/import/imported-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
@@ -27,7 +28,7 @@ function createPatchRules(budget: ReadBudget): MergeRules {
     budget,
     mergeItems(base, patch) {
       if (![...base, ...patch].every((item) => textAt(item, "name") !== undefined)) return patch;
-      const items = new Map(base.map((item) => [textAt(item, "name"), item]));
+      const items = keyBy(base, (item) => textAt(item, "name"));
       for (const item of patch)
         items.set(textAt(item, "name"), mergeYaml(items.get(textAt(item, "name")), item, rules));
       return [...items.values()];

@@ -1,4 +1,4 @@
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { appendTo, keyBy, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, ImportWarning, UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { readEnvironment } from "../kustomize/read-environment.ts";
@@ -74,7 +74,7 @@ function withUnreadLimits(
   dns: ClusterDns,
 ): readonly ImportedComponent[] {
   const owners = indexBy(deployed, ({ resource }) => [resource]);
-  const routeOf = new Map(routes.map((route) => [route.resource, route]));
+  const routeOf = keyBy(routes, (route) => route.resource);
   const byName = indexBy(deployed, ({ resource }) => (routeOf.has(resource) ? [] : [workloadKey(resource)]));
   const first = components.find(({ isGroup, skipped }) => !isGroup && skipped === undefined);
   const unread = new Map<string | undefined, UnreadLimit[]>();

@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { environmentIn } from "#src/io/import/pages.ts";
@@ -117,9 +117,10 @@ function findRivals(units: readonly Unit[]): ReadonlyMap<Unit, ReadonlySet<Unit>
 /** Returns the shortest start of a unit's path that sets it apart from its alternatives, or nothing if it has none. */
 function findScope({ path, isOverlay }: Unit, rivals: readonly Unit[]): readonly string[] {
   const segments = path.split("/");
-  const last = Math.max(
+  const last = maxOf(
+    rivals,
+    (rival) => segments.findIndex((segment, index) => segment !== rival.path.split("/")[index]),
     segments.findIndex(isEnvironmentName),
-    ...rivals.map((rival) => segments.findIndex((segment, index) => segment !== rival.path.split("/")[index])),
   );
   if (isOverlay) return last >= 0 || rivals.length > 0 || overlayNameIn(path) ? [path] : [];
   return [segments.slice(0, last + 1).join("/")].filter((scope) => scope !== "" && !isBase(scope));
@@ -143,13 +144,13 @@ export function findEnvironments(input: ReadInput): {
   const chosen = units.filter((unit) => !found.includes(unit));
   const rivals = findRivals(found);
   const rivalsOf = (unit: Unit): readonly Unit[] => [...(rivals.get(unit) ?? [])];
-  const scopes = [...new Set(found.flatMap((unit) => findScope(unit, rivalsOf(unit))))].sort();
+  const scopes = unique(found.flatMap((unit) => findScope(unit, rivalsOf(unit)))).sort();
   const byScope = indexBy(found, ({ path }) => [scopes.findLast((scope) => isInside(path, scope))]);
   const groups: { label: string; scope: string; members: Unit[] }[] = [];
   for (const scope of scopes) {
     const [label, members] = [labelOf(scope), byScope.get(scope) ?? []];
     const excluded = new Set(members.flatMap(rivalsOf));
-    const ids = new Set(members.flatMap(({ definitions }) => definitions.map(({ id }) => id)));
+    const ids = new Set(members.flatMap(({ definitions }) => idsOf(definitions)));
     // Without a common name, only files that complement each other belong together.
     const fits = ({ isOverlay, definitions }: Unit): boolean =>
       label !== "" ||

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
 import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel } from "../chart/chart.ts";
@@ -56,7 +57,7 @@ function takePipeLabel(cursor: Cursor): string {
 const keywordPattern =
   /(?:classDef|class|style|linkStyle|click|direction|title)(?= +[^-=&\s])|acc(?:Title|Descr)\b|subgraph\b|end(?= *(?:[;\n]|%%|$))|%%/y;
 
-const kindsByClass: ReadonlyMap<string, string> = new Map([...catalog.keys()].map((id) => [classOfKind(id), id]));
+const kindsByClass: ReadonlyMap<string, string> = keyBy([...catalog.keys()], classOfKind);
 
 const shapeKinds: readonly (readonly [RegExp, ShapeKind])[] = [
   [/^(?:cyl|cylinder|db|database|lin-cyl|lined-cylinder|disk|bow-rect|stored-data|datastore)$/, "relational-database"],

@@ -6,7 +6,7 @@ import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
 import { createExportLabeler, joinDetails } from "../export-labeler.ts";
@@ -88,7 +88,7 @@ function formatLoad(design: Design, node: NodeHeadline | undefined): string {
 function formatLabel(name: string, details: readonly string[]): string {
   const small = escapeLabel(joinDetails(...details));
   const lines = [escapeLabel(name), small === "" ? "" : `<small>${small}</small>`];
-  return `"${lines.filter((line) => line !== "").join("<br>") || " "}"`;
+  return `"${joinNonEmpty(lines, "<br>") || " "}"`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { definedFields, groupBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
@@ -60,7 +60,7 @@ export function buildGraph(references: References): ImportedGraph {
   };
   const active = folded.components.filter((each) => !reasons.get(each) && outlineOf(each).kind !== "task-scheduler");
   const workloads = readWorkloads(new Map(active.map((each) => [each, outlineOf(each)])), calls, folded);
-  const inferred = new Map(workloads.components.map((each) => [each.key, each]));
+  const inferred = keyBy(workloads.components, (each) => each.key);
   const isWorker = ({ resource }: Component): boolean => inferred.get(resource.address)?.kind === "worker";
 
   const groups = new Map<string, ImportedComponent>();
@@ -285,8 +285,8 @@ function mergeConnections(
   inferred: readonly ImportedConnection[],
   components: readonly Component[],
 ): readonly ImportedConnection[] {
-  const merged = new Map(declared.map((each) => [each.key, each]));
-  const byKey = new Map(components.map((each) => [each.resource.address, each]));
+  const merged = keyBy(declared, (each) => each.key);
+  const byKey = keyBy(components, (each) => each.resource.address);
   const consumed = new Set(declared.flatMap(({ source, settings }) => (settings?.["condition"] ? [] : source)));
   const usedByTools = new Set(declared.flatMap(({ source, target }) => (byKey.has(source) ? [] : target)));
   for (const { settings, consumerEvidence, ...call } of inferred) {

@@ -1,4 +1,4 @@
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, keyBy } from "#src/core/util/collections.ts";
 import { asList, asRecord, asRecords, asText, type JsonRecord } from "#src/io/import/json-source.ts";
 import type { Reference, Resource } from "./resource.ts";
 
@@ -68,11 +68,7 @@ export class ConfigReferences {
   }
 
   private blocksOf(config: JsonRecord): ReadonlyMap<unknown, JsonRecord> {
-    return getOrCreate(
-      this.blocks,
-      config,
-      () => new Map(asRecords(config["resources"]).map((each) => [each["address"], each])),
-    );
+    return getOrCreate(this.blocks, config, () => keyBy(asRecords(config["resources"]), (each) => each["address"]));
   }
 
   private scopeOf(caller: Scope, name: string, prefix: string, index: string): Scope {

@@ -1,5 +1,5 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { appendTo, groupBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, mapValues } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { ConfigReferences } from "./config-references.ts";
 import { type Attribute, type Reference, type References, type Resource, textOf, withoutIndexes } from "./resource.ts";
@@ -59,7 +59,7 @@ function indexDependencies(resources: readonly Resource[]): (resource: Resource)
       const relative = `${withoutIndexes(modulePrefix)}${address}`;
       return !address.startsWith("module.") && byAddress.has(relative) ? relative : address;
     });
-  const all = new Map([...byAddress].map(([address, [first]]) => [address, first ? addressesOf(first) : []]));
+  const all = mapValues(byAddress, ([first]) => (first ? addressesOf(first) : []));
   const direct = new Map<string, readonly string[]>();
   return (resource) => {
     const key = withoutIndexes(resource.address);

@@ -1,4 +1,4 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
 import { type Resource, textOf, withoutIndexes } from "./resource.ts";
 import { findResourceType } from "./resource-types.ts";
 
@@ -47,7 +47,7 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
   // Terraform generates a name from the time if the configuration sets none.
   const isReadable =
     cloudName.length <= 64 && /^[\p{L}\p{N}][\p{L}\p{N}_./ -]*$/u.test(cloudName) && !/\d{14}/.test(cloudName);
-  const join = (...words: readonly string[]): string => words.filter((word) => word !== "").join(" ");
+  const join = (...words: readonly string[]): string => joinNonEmpty(words, " ");
   const base = isPlaceholder ? (placeholder.test(moduleName) ? "" : moduleName) : name;
   const modules = withoutIndexes(modulePrefix)
     .split(".")

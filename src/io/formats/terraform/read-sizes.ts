@@ -1,4 +1,5 @@
-import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import type { Component } from "./fold-resources.ts";
@@ -75,7 +76,7 @@ export function readSizes(component: Component, read: LimitReader): ImportedSize
 export function readRouteTimeout(read: LimitReader): number | undefined {
   const paths = "timeout_sec origin.custom_origin_config.origin_read_timeout response_timeout_seconds";
   const routes = read.each(/_(?:integration|backend_service|distribution|frontdoor_profile)$/);
-  return Math.max(0, ...routes.map((one) => one.number("timeout_milliseconds") ?? one.ms(paths) ?? 0)) || undefined;
+  return maxOf(routes, (one) => one.number("timeout_milliseconds") ?? one.ms(paths) ?? 0, 0) || undefined;
 }
 
 const total = (numbers: readonly number[]): number | undefined => sumBy(numbers, (each) => each) || undefined;
@@ -138,9 +139,7 @@ function readCounts({ resource, tier, type }: Component, read: LimitReader): Opt
     const isPerZone = resource.type === "google_container_cluster" && !pool.number("autoscaling.total_max_node_count");
     const zones = isPerZone ? (countGoogleZones(pool) ?? countGoogleZones(read) ?? 1) : 1;
     const least = min ?? (max === undefined ? (count ?? 0) : 1);
-    return [Math.min(Math.max(count ?? 0, least), max ?? Infinity), least, max ?? count ?? 0].map(
-      (each) => each * zones,
-    );
+    return [clamp(count ?? 0, least, max ?? Infinity), least, max ?? count ?? 0].map((each) => each * zones);
   });
   const [instances, min = 1, max = 0] = [0, 1, 2].map((index) => total(ranges.map((range) => range[index] ?? 0)));
   // A group of a fixed size needs its bounds too, or it would scale out to its type's default.

@@ -1,7 +1,7 @@
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { ascending, sum, sumBy } from "#src/core/util/collections.ts";
+import { ascending, mapValues, sum, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import type { TracedJourney } from "./group-journeys.ts";
@@ -94,7 +94,10 @@ function connectionSettings(caller: ComponentTally, connection: ConnectionTally)
     condition: "always",
     networkMs: roundMeasurement(networkMs / calls),
     ...(concurrentCalls > 1 && { concurrentCalls }),
-    ...workSetting(target, new Map([...byJourney].map(([journey, { times }]) => [journey, times]))),
+    ...workSetting(
+      target,
+      mapValues(byJourney, ({ times }) => times),
+    ),
     ...(changesOperation && operation !== undefined && { operation }),
     ...(optionalVotes > 0 && { optional: true }),
   };

@@ -1,5 +1,5 @@
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import { groupParallel, roundMeasurement } from "./measured-settings.ts";
 import { operationName, verbOf } from "./operations.ts";
@@ -61,7 +61,7 @@ function stepsOf(visits: readonly Visit[]): readonly Step[] {
     );
     recordOrder([...used].flatMap(([step, own]) => (step === undefined ? [] : [[step, own] as const])));
   }
-  return [...new Set(stepOf.values())];
+  return unique(stepOf.values());
 }
 
 /** A client span's name can contain keys and queries, so a call to a peer is labeled only with its verb. */

@@ -1,4 +1,4 @@
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import { parseDurationMs } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
@@ -35,9 +35,9 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
     const timeouts = routes
       .slice(0, 50)
       .map((route) => options.read(proxyTimeoutKeys, parseProxyMs, inheritedBy(route)));
-    return timeouts.some(Boolean) ? { timeoutMs: Math.max(...timeouts.map((ms) => ms ?? nginxTimeoutMs)) } : {};
+    return timeouts.some(Boolean) ? { timeoutMs: maxOf(timeouts, (ms) => ms ?? nginxTimeoutMs) } : {};
   };
-  const settingsByHost = new Map([...passes].map(([host, routes]) => [host, settingsOf(routes)]));
+  const settingsByHost = mapValues(passes, (routes) => settingsOf(routes));
   const checks = options.find(/^auth_request$/).slice(0, 20);
   // A host that also has the catch-all route serves users' requests too.
   const pathsOf = (host: string) => passes.get(host)?.map(({ parent }) => parent?.text.split(" ").at(-1) ?? "/") ?? [];

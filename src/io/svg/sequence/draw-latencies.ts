@@ -1,5 +1,6 @@
 import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { DiagramPalette } from "../palette.ts";
 import { baselineAt, svgRect, svgText } from "../svg-text.ts";
 
@@ -9,7 +10,7 @@ const tag = { text: "slowest", size, width: 48 } as const;
 
 function axisOf({ latencyX, width, rows }: SequenceLayout) {
   const [left, right] = [latencyX + padding, width - padding];
-  const valueWidth = Math.max(30, ...rows.map(({ latency }) => textWidth(latency?.text ?? "", size, 600)));
+  const valueWidth = maxOf(rows, ({ latency }) => textWidth(latency?.text ?? "", size, 600), 30);
   return { left, right, length: Math.max(2, right - left - valueWidth - 5), hasBars: right - left > 2 * tag.width };
 }
 

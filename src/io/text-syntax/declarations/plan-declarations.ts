@@ -6,7 +6,7 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { listedCalls, withListedCalls } from "#src/core/design/route.ts";
-import { appendTo, groupBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
 import { Draft } from "../design-draft.ts";
 import type { ParsedText, Statement, TextError } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
@@ -146,7 +146,7 @@ class DeclarationPlanner {
     const edge = this.#between.get(`${caller} ${target}`)?.[Number(number) - 1];
     const journey = this.draft.journeys.get(journeyId);
     if (journey === undefined || caller === "" || (edge === undefined && names[1] !== "")) {
-      this.#reject(statement, names.filter(Boolean).join(" -> "));
+      this.#reject(statement, joinNonEmpty(names, " -> "));
       return;
     }
     const calls = [...(listedCalls(journey, caller) ?? []), ...(edge === undefined ? [] : [{ edge, ...call }])];

@@ -4,6 +4,7 @@ import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
@@ -28,7 +29,7 @@ export function planVolumes(draft: Draft, warn: (warning: ParseWarning) => void)
     );
     const rates = shared.map((other) => ratesOf(other.edgeId));
     const total = sumBy(rates, ({ read, write }) => read + write);
-    const isToBroker = catalog.get(draft.nodes.get(edge.target)?.kind ?? "")?.role === "broker";
+    const isToBroker = kindOfNode(draft, catalog, edge.target)?.role === "broker";
     const isWrite = isInbound || isToBroker || (total > 0 && rates.every(({ read }) => read === 0));
     const [operation, direction] = isWrite ? (["write", "request"] as const) : (["read", "response"] as const);
     const configured = callBytes(edgeSettingsOf(edge), operation)[direction];
