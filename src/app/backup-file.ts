@@ -1,3 +1,4 @@
+import { valueOrNull } from "#src/core/util/result.ts";
 import { describeOmittedItems } from "#src/editor/shared/backup-text.ts";
 import { createBackupFile, type FileHandle } from "#src/features/backup/storage/backup-file.ts";
 import { createBackupFileStore } from "#src/features/backup/storage/backup-file-store.ts";
@@ -26,7 +27,7 @@ export const backupFile = createBackupFile({
   async designs() {
     await flushOpenDesign();
     const listed = await storage.list();
-    return listed.ok ? listed.value : null;
+    return valueOrNull(listed);
   },
   otherContentVersion: async () => JSON.stringify([...loadAllGoals(), await readInterviewsVersion(connection)]),
   hasLostDesigns: () => health.getState().missingDesigns.length > 0,

@@ -1,17 +1,12 @@
 import { Suspense, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { describeExportError } from "#src/editor/export/describe-export-error.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { ExportEntries } from "#src/editor/export/export-entries.tsx";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
-import {
-  type Action,
-  type ActionRegistry,
-  alwaysEnabled,
-  createActionRegistry,
-  sessionActions,
-} from "#src/editor/session/actions.ts";
+import { type Action, type ActionRegistry, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
@@ -97,34 +92,27 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
           hint: mainImportFormats,
           group: "design",
           shortcuts: ["Ctrl+O"],
-          disabledReason: alwaysEnabled,
           run: onOpenFile,
         },
         {
           id: "save-backup",
           name: "Back up all designs",
           group: "design",
-          shortcuts: [],
           keywords: ["download", "everything", "zip", "export", "keep"],
-          disabledReason: alwaysEnabled,
           run: onSaveBackup,
         },
         {
           id: "interview",
           name: "Practice an interview",
           group: "design",
-          shortcuts: [],
           keywords: ["mock", "question", "recordings"],
-          disabledReason: alwaysEnabled,
           run: () => navigate({ screen: "home", practiceQuestion: "" }),
         },
         {
           id: "home",
           name: "Show all designs",
           group: "design",
-          shortcuts: [],
           keywords: ["back", "leave"],
-          disabledReason: alwaysEnabled,
           run: goHome,
         },
       ]);
@@ -166,11 +154,7 @@ function OpenEditor({ session, actions, slots, overlay }: OpenEditorProps) {
   const history = useVersionHistory(live, overlay === "versions");
   useEffect(() => {
     if (overlay !== "practice" && overlay !== "report") return;
-    if (overlay === "report")
-      actions.store
-        .getState()
-        .actions.find(({ id }) => id === "export-print")
-        ?.run();
+    if (overlay === "report") findById(actions.store.getState().actions, "export-print")?.run();
     else showDrill(session, { page: "practice", node: null, extent: null });
     // Remove the overlay from the URL so that a reload shows only the design.
     replaceRoute({ screen: "design", id: session.store.getState().designId });
@@ -221,7 +205,6 @@ function exportAnimationAction(session: Session): Action {
     id: "export-film",
     name: "Export simulation as GIF",
     group: "design",
-    shortcuts: [],
     keywords: ["export", "video", "animation"],
     disabledReason: (state) => {
       const current = state.simulation;

@@ -1,6 +1,6 @@
 import { startAnalysisWorker } from "#src/app/workers/start-analysis-worker.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
+import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { simulationActions } from "#src/editor/simulation-pane/simulation-actions.ts";
@@ -51,7 +51,6 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
       group: "design",
       shortcuts: ["Shift+H"],
       keywords: ["history", "versions", "close"],
-      disabledReason: alwaysEnabled,
       run: onClose,
     },
   ]);

@@ -1,4 +1,4 @@
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 
 /** Edits are saved automatically. This action flushes pending writes and confirms the result. */
@@ -8,7 +8,6 @@ export function saveAction(session: Session): Action {
     name: "Save",
     group: "design",
     shortcuts: ["Ctrl+S"],
-    disabledReason: alwaysEnabled,
     run: () => void saveNow(session),
   };
 }

@@ -2,10 +2,10 @@ import { kindDirectory } from "#library/catalog.ts";
 import { startAnalysisWorker } from "#src/app/workers/start-analysis-worker.ts";
 import { startSimulationWorker } from "#src/app/workers/start-simulation-worker.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type Result, succeed } from "#src/core/util/result.ts";
+import { succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
-import type { AnalysisEngine, StorageError } from "#src/editor/session/ports.ts";
+import type { AnalysisEngine, StorageResult } from "#src/editor/session/ports.ts";
 import { selectFeaturedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { loadMetricsVisibility, saveMetricsVisibility } from "#src/editor/storage/metrics-visibility-storage.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
@@ -21,7 +21,7 @@ const simulator = createSimulationEngine(startSimulationWorker);
 
 const layout = createLayoutEngine(startLayoutWorker);
 
-export async function openDesign(id: string): Promise<Result<OpenDesign, StorageError>> {
+export async function openDesign(id: string): Promise<StorageResult<OpenDesign>> {
   await openDesigns.closing;
   const parked = openDesigns.parked.get(id);
   if (parked !== undefined) {

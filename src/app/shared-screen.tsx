@@ -5,7 +5,7 @@ import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
 import { FitButton } from "#src/editor/canvas/canvas-controls.tsx";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
+import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
@@ -79,7 +79,6 @@ function SharedDesign({ design }: { readonly design: Design }) {
         name: "Save a copy",
         group: "design",
         shortcuts: ["Ctrl+S"],
-        disabledReason: alwaysEnabled,
         run: () => void openAsNew(session.store.getState().design),
       },
     ]);

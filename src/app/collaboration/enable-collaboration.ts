@@ -20,7 +20,6 @@ export function enableCollaboration(session: Session, actions: ActionRegistry): 
       id: "share-together",
       name: "Collaborate",
       group: "design",
-      shortcuts: [],
       keywords: ["share", "room", "live", "collaborate", "people"],
       disabledReason: () => null,
       run: () => showShareDialog(session, "together"),

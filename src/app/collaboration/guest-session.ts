@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
+import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
@@ -143,7 +143,6 @@ export function startGuestSession(room: GuestRoom, name: string) {
       name: "Save a copy",
       group: "design",
       shortcuts: ["Ctrl+S"],
-      disabledReason: alwaysEnabled,
       run: () => void saveCopy().then((id) => offerCopy(id, "Saved a copy to your designs.")),
     },
   ]);

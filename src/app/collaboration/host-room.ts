@@ -1,4 +1,5 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -76,7 +77,7 @@ function hostRoom(session: Session, hostedRoom: HostedRoom, signal: AbortSignal)
   ];
   function leave(): void {
     signal.removeEventListener("abort", leave);
-    for (const stop of cleanups) stop();
+    callAll(cleanups);
     ui.set(collaborationSlice, null);
     if (session.store.getState().tool === "laser") session.setTool("select");
   }

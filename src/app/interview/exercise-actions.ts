@@ -13,7 +13,6 @@ export function exerciseActions(session: Session): readonly Action[] {
       id: "set-goal",
       name: "Set a goal",
       group: "tools",
-      shortcuts: [],
       keywords: ["task", "challenge", "condition", "budget", "practise"],
       disabledReason: requireAnalysis,
       run() {
@@ -25,7 +24,6 @@ export function exerciseActions(session: Session): readonly Action[] {
       id: "save-question",
       name: "Save as interview question",
       group: "tools",
-      shortcuts: [],
       keywords: ["custom", "reference", "candidate"],
       disabledReason: requireAnalysis,
       run: () =>
@@ -41,7 +39,6 @@ export function exerciseActions(session: Session): readonly Action[] {
       id: "on-call",
       name: "Start on-call exercise",
       group: "tools",
-      shortcuts: [],
       keywords: ["incident", "outage", "fault", "game day", "practise"],
       disabledReason: requireAnalysis,
       run: () => navigate({ screen: "on-call", id: state().designId, seed: newSeed() }),

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
@@ -52,13 +53,13 @@ export async function loadEarlierAttempts({ question, startedAt }: Recording, co
 export async function persistInterview(stored: StoredInterview): Promise<void> {
   const saved = await interviews.save(stored, stored.recording.events);
   if (!saved.ok) unsavedInterviews.set(stored.recording.id, stored);
-  for (const listener of interviewListeners) listener();
+  callAll(interviewListeners);
 }
 
 export const removeInterview: InterviewStorage["remove"] = async (id) => {
   const removed = await interviews.remove(id);
   if (removed.ok) roomMemberships.set(id, null);
-  for (const listener of interviewListeners) listener();
+  callAll(interviewListeners);
   return removed;
 };
 

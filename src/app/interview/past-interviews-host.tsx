@@ -1,4 +1,5 @@
 import { Suspense, useEffect, useState } from "react";
+import { addListener } from "#src/core/util/listeners.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { countInterviews } from "#src/features/interview/storage/running-interview.ts";
 import { connection } from "../services.ts";
@@ -12,8 +13,7 @@ export function PastInterviewsHost() {
   useEffect(() => {
     const refreshCount = () => void countInterviews(connection).then(setCount);
     refreshCount();
-    interviewListeners.add(refreshCount);
-    return () => void interviewListeners.delete(refreshCount);
+    return addListener(interviewListeners, refreshCount);
   }, []);
   return <Suspense>{count > 0 && <PastInterviewsList count={count} />}</Suspense>;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { addListener } from "#src/core/util/listeners.ts";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { PastInterviews } from "#src/features/interview/ui/history/past-interviews.tsx";
 import { NextQuestion } from "#src/features/interview/ui/history/progress.tsx";
@@ -12,8 +13,7 @@ export function PastInterviewsList({ count }: { readonly count: number }) {
     const refresh = () => void listInterviews().then((listed) => listed.ok && setAll(listed.value));
     if (count > 0) refresh();
     // An import can update an interview without changing the count.
-    interviewListeners.add(refresh);
-    return () => void interviewListeners.delete(refresh);
+    return addListener(interviewListeners, refresh);
   }, [count]);
   const attempts = all.filter(isSoloAttempt);
   const [last] = attempts;

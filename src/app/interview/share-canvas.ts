@@ -1,4 +1,5 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { findById } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -16,7 +17,7 @@ export function shareCanvas(session: Session, remote: RemoteInterview, console?:
   function share(): () => void {
     const [id, { room }, { recording }] = [newId(), remote.store.getState(), remote.log.store.getState()];
     const transport = room ?? openBroadcastTransport(recording.id, id);
-    const name = recording.people.find((person) => person.id === remote.log.by)?.name;
+    const name = findById(recording.people, remote.log.by)?.name;
     const options = { session, transport, kinds, id };
     const { close, ...shared } =
       console === undefined

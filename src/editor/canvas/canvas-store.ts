@@ -5,13 +5,13 @@ import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { centerOf, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
-import { indexById, sameMembers } from "#src/core/util/collections.ts";
+import { idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
@@ -96,7 +96,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   let frameContents: readonly string[] = [];
   let frameDescendants: ReadonlySet<string> = new Set();
   /** How far the pointer moved before it counted as a drag. React Flow leaves this distance out of its positions. */
-  let initialOffset: Position = { x: 0, y: 0 };
+  let initialOffset: Position = zeroPoint;
   let isCanceled = false;
   /** IDs of the dragged items and their descendants. */
   let moving: ReadonlySet<string> = new Set();
@@ -134,9 +134,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     derived = indexById(latestNodes);
     const edges = flowEdgesOf(positioned, selectedEdges, derivedEdges, groups.merged);
     derivedEdges = indexById(edges);
-    const draggedNodes = new Map(
-      getState().nodes.flatMap((node) => (dragged.has(node.id) ? [[node.id, node] as const] : [])),
-    );
+    const draggedNodes = indexById(getState().nodes.filter(({ id }) => dragged.has(id)));
     const nodes =
       dragged.size === 0
         ? latestNodes
@@ -165,7 +163,7 @@ export function createCanvasStore(session: Session): CanvasStore {
 
   /** Applies pending moves in one state update, so that nodes and edges render once per frame. */
   function flushMoves(): void {
-    if (frame !== 0) cancelAnimationFrame(frame);
+    cancelAnimationFrame(frame);
     frame = 0;
     const before = getState();
     const { changes, guides } = snapping.isOn()
@@ -192,7 +190,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   /** Schedules drag moves for the next animation frame. */
   function moveDragged(moves: readonly NodePositionChange[]): void {
     const drags = moves.filter(({ id }) => !frameDescendants.has(id));
-    const ids = new Set([...drags.map(({ id }) => id), ...frameContents]);
+    const ids = new Set([...idsOf(drags), ...frameContents]);
     if (!sameMembers(ids, dragged)) {
       dragged = ids;
       moving = withDescendants(session.store.getState().design, ids);
@@ -202,7 +200,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   }
 
   function changeNodes(changes: readonly NodeChange<FlowNode>[]): void {
-    const drags = changes.flatMap((change) => (change.type === "position" && change.dragging === true ? [change] : []));
+    const drags = changes.filter((change) => change.type === "position").filter(({ dragging }) => dragging === true);
     // Ignore the final change of a drag, which only repeats the pointer position without snapping.
     const sizes = changes.filter(
       (change) => change.type === "dimensions" || (change.type === "position" && change.dragging === undefined),
@@ -210,7 +208,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     if (drags.length > 0 && !isCanceled) moveDragged(drags);
     if (sizes.length > 0) setState({ nodes: applyNodeChanges([...sizes], getState().nodes) });
     if (frame === 0 && sizes.length > 0) frame = requestAnimationFrame(flushMoves);
-    const selections = changes.flatMap((change) => (change.type === "select" ? [change] : []));
+    const selections = changes.filter((change) => change.type === "select");
     if (selections.length === 0) return;
     const { selectedNodes, selectedEdges } = session.store.getState();
     session.select(applySelectionChanges(selectedNodes, selections), selectedEdges);
@@ -252,7 +250,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     moving = new Set();
     pendingMoves = [];
     isCopying = false;
-    if (frame !== 0) cancelAnimationFrame(frame);
+    cancelAnimationFrame(frame);
     frame = 0;
     syncedDesign = null;
     setState({ guides: [], dropTarget: null, insertInto: null });
@@ -289,7 +287,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     startDrag(nodes, offset, isAlone) {
       isCanceled = hasFocusView(session);
       if (isCanceled) return session.notify("info", fixedLayoutMessage);
-      const ids = nodes.map(({ id }) => id);
+      const ids = idsOf(nodes);
       frameContents = isAlone ? [] : findDraggedFrameContents(session.store.getState().design, getState().boxes, ids);
       frameDescendants = withDescendants(session.store.getState().design, frameContents);
       initialOffset = offset;
@@ -322,9 +320,9 @@ export function createCanvasStore(session: Session): CanvasStore {
         if (!dragged.has(id) || before === undefined) continue;
         if (before.x === position.x && before.y === position.y) continue;
         const box = boxes.get(id);
-        const delta = { x: position.x - before.x, y: position.y - before.y };
+        const delta = offsetBetween(before, position);
         const move = expansion && box && storedMove(expansion, id, box, delta, boxes.get(parent ?? ""));
-        const target = move ? { x: before.x + move.x, y: before.y + move.y } : position;
+        const target = move ? translate(before, move) : position;
         positions.set(id, storedPositionAfterMove(node, before, target));
       }
       const ids = outermost(design, dragged);
@@ -346,7 +344,7 @@ export function createCanvasStore(session: Session): CanvasStore {
           session.runOrNotify(formatInsertionLabel(design, nameOf(design, primary), into), dropBetween, args);
         } else if (asCopy && from !== undefined && to !== undefined) {
           session.select(ids, []);
-          session.duplicateSelection({ by: { x: to.x - from.x, y: to.y - from.y }, container: parent });
+          session.duplicateSelection({ by: offsetBetween(from, to), container: parent });
         } else {
           const dropped = { id: primary, box: boxes.get(primary) };
           const onto = ids.length === 1 ? findPinTarget(design, getObstacles(boxes), dropped, point) : null;

@@ -2,7 +2,8 @@ import type { Design, Position } from "#src/core/design/document.ts";
 import { containsPoint } from "#src/core/design/geometry/box.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
+import type { IsContainer } from "#src/core/design/kind-directory.ts";
+import { ancestorsOf, anchorChainOf } from "#src/core/design/queries.ts";
 
 /**
  * Returns the innermost expanded container at a point, ignoring `excluded` and their descendants. Returns null for the top
@@ -11,7 +12,7 @@ import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 export function containerAt(
   design: Design,
   boxes: ReadonlyMap<string, Box>,
-  isContainer: (kind: string) => boolean,
+  isContainer: IsContainer,
   point: Position,
   excluded: Iterable<string> = [],
 ): string | null {
@@ -46,19 +47,11 @@ export function collapsedGroupAt(
   return null;
 }
 
-/** Returns an item's ancestors, innermost first. A pinned note's first ancestor is its node. */
-function itemAncestors(design: Design, id: string): readonly string[] {
-  const annotation = design.annotations.get(id);
-  if (annotation === undefined) return ancestorsOf(design, id);
-  const ancestorId = anchorIdOf(annotation);
-  return ancestorId === undefined ? [] : [ancestorId, ...ancestorsOf(design, ancestorId)];
-}
-
 /** Returns the IDs together with all of their descendant nodes and notes. */
 export function withDescendants(design: Design, ids: Iterable<string>): ReadonlySet<string> {
   const idSet = new Set(ids);
   const descendants = [...design.nodes.keys(), ...design.annotations.keys()].filter((id) =>
-    itemAncestors(design, id).some((ancestorId) => idSet.has(ancestorId)),
+    anchorChainOf(design, id).some((ancestorId) => idSet.has(ancestorId)),
   );
   return new Set([...idSet, ...descendants]);
 }
@@ -66,5 +59,5 @@ export function withDescendants(design: Design, ids: Iterable<string>): Readonly
 /** Filters out IDs that are descendants of another ID in the list. */
 export function outermost(design: Design, ids: Iterable<string>): string[] {
   const idSet = new Set(ids);
-  return [...idSet].filter((id) => !itemAncestors(design, id).some((ancestorId) => idSet.has(ancestorId)));
+  return [...idSet].filter((id) => !anchorChainOf(design, id).some((ancestorId) => idSet.has(ancestorId)));
 }

@@ -1,6 +1,9 @@
 import type { Design, Position } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { centerOf, expandBox, overlaps } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { gridGap } from "#src/core/design/place-in-container.ts";
+import { connectedNodeIds } from "#src/core/design/queries.ts";
 
 export type Direction = "left" | "right" | "up" | "down";
 
@@ -36,18 +39,15 @@ export function findNeighborInDirection(
   from: string,
   direction: Direction,
 ): string | null {
-  const start = centerOf(boxes.get(from));
-  if (start === null) return null;
-  const connected = new Set<string>();
-  for (const { source, target } of design.edges.values()) {
-    if (source === from) connected.add(target);
-    if (target === from) connected.add(source);
-  }
+  const fromBox = boxes.get(from);
+  if (fromBox === undefined) return null;
+  const start = centerOf(fromBox);
+  const connected = connectedNodeIds(design, from);
   const step = steps[direction];
   let best: { readonly id: string; readonly cost: number } | null = null;
   for (const [id, box] of boxes) {
     const center = centerOf(box);
-    if (id === from || center === null) continue;
+    if (id === from) continue;
     const forward = (center.x - start.x) * step.x + (center.y - start.y) * step.y;
     const sideways = Math.abs((center.x - start.x) * step.y) + Math.abs((center.y - start.y) * step.x);
     // Skip nodes that are more than twice as far sideways as forward. The other arrow keys reach them.
@@ -58,30 +58,14 @@ export function findNeighborInDirection(
   return best?.id ?? null;
 }
 
-function centerOf(box: Box | undefined): Position | null {
-  return box === undefined ? null : { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
 /** Returns a free position next to a box in a direction, shifting sideways until it overlaps no other box. */
-export function findFreePositionNextTo(
-  boxes: readonly Box[],
-  from: Box,
-  direction: Direction,
-  size: { readonly width: number; readonly height: number },
-): Position {
+export function findFreePositionNextTo(boxes: readonly Box[], from: Box, direction: Direction, size: Size): Position {
   const step = steps[direction];
   const start = {
     x: from.x + from.width / 2 + step.x * (from.width / 2 + gridGap.columns + size.width / 2) - size.width / 2,
     y: from.y + from.height / 2 + step.y * (from.height / 2 + gridGap.rows + size.height / 2) - size.height / 2,
   };
-  const isFree = (position: Position) =>
-    !boxes.some(
-      (box) =>
-        position.x < box.x + box.width + 8 &&
-        position.x + size.width + 8 > box.x &&
-        position.y < box.y + box.height + 8 &&
-        position.y + size.height + 8 > box.y,
-    );
+  const isFree = (position: Position) => !boxes.some((box) => overlaps({ ...size, ...position }, expandBox(box, 8)));
   // Look for free space on alternating sides of the target position, instead of farther ahead.
   for (let attempt = 0; attempt < 40; attempt += 1) {
     const offset = Math.ceil(attempt / 2) * (attempt % 2 === 1 ? 1 : -1);

@@ -1,6 +1,7 @@
 import { cardScales } from "#src/core/appearance/card-layout.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
-import { unique } from "#src/core/util/collections.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { areaOf, type Box, containsBox, overlaps, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { maxOf, unique } from "#src/core/util/collections.ts";
 
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
 const defaultMargin = { x: 12, y: 16 };
@@ -18,12 +19,7 @@ interface FitArea {
  * Finds the uncovered area in which a diagram of the given size appears largest, and the zoom level for it. Positions
  * and sizes are in pixels relative to the canvas.
  */
-export function findBestFitArea(
-  frame: Pick<Box, "width" | "height">,
-  covered: readonly Box[],
-  diagram: Pick<Box, "width" | "height">,
-  maxZoom: number,
-): FitArea {
+export function findBestFitArea(frame: Size, covered: readonly Box[], diagram: Size, maxZoom: number): FitArea {
   const edges = (length: number, boundsOf: (box: Box) => readonly [number, number]) =>
     unique([0, length, ...covered.flatMap(boundsOf)])
       .filter((edge) => edge >= 0 && edge <= length)
@@ -40,7 +36,7 @@ export function findBestFitArea(
         }
   // Skip small areas. A wide diagram might be slightly larger in the strip below the toolbars, but users don't look
   // there.
-  const minArea = Math.max(...free.map(areaOf)) / 2;
+  const minArea = maxOf(free, areaOf) / 2;
   let best: FitArea = { box: { x: 0, y: 0, ...frame }, zoom: 0 };
   for (const box of free.filter((first) => areaOf(first) >= minArea)) {
     const zoom = Math.min(maxZoom, zoomToFit(box, diagram, defaultMargin.x, defaultMargin.y));
@@ -63,12 +59,14 @@ export function withCardOverhang({ x, y, width, height }: Box): Box {
 }
 
 /** Returns true if a box is inside the canvas and no overlay covers any of it. */
-export function isUncovered(box: Box, frame: Pick<Box, "width" | "height">, covered: readonly Box[]): boolean {
-  const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= frame.width && box.y + box.height <= frame.height;
-  return isInside && !covered.some((overlay) => overlaps(box, overlay));
+export function isUncovered(box: Box, frame: Size, covered: readonly Box[]): boolean {
+  return (
+    containsBox({ ...zeroPoint, width: frame.width, height: frame.height }, box) &&
+    !covered.some((overlay) => overlaps(box, overlay))
+  );
 }
 
-function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width" | "height">): number {
+function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Size): number {
   const next = [cardScales.tiny, cardScales.small, cardScales.medium, cardScales.whole]
     .map(({ minZoom }) => minZoom)
     .find((threshold) => threshold > zoom && threshold <= zoom * (1 + maxZoomGrowth));
@@ -77,14 +75,8 @@ function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width"
   return next !== undefined && next <= zoomToFit(box, diagram, minMargin, verticalMargin) ? next : zoom;
 }
 
-function zoomToFit(
-  box: Box,
-  { width, height }: Pick<Box, "width" | "height">,
-  marginX: number,
-  marginY: number,
-): number {
+function zoomToFit(box: Box, { width, height }: Size, marginX: number, marginY: number): number {
   return Math.min((box.width - 2 * marginX) / Math.max(1, width), (box.height - 2 * marginY) / Math.max(1, height));
 }
 
-const areaOf = ({ width, height }: Box) => width * height;
 const ascending = (first: number, second: number) => first - second;

@@ -1,3 +1,4 @@
+import type { Position } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 
 /** Returns the DOM element of a node or an edge, or null if it's outside the viewport. */
@@ -49,10 +50,16 @@ export function itemIdAt(target: EventTarget | null): string | null {
 }
 
 /** Returns the ID of the component at a point in client pixels. Ignores containers. */
-export function componentIdAt(client: { readonly x: number; readonly y: number }): string | null {
+export function componentIdAt(client: Position): string | null {
   for (const element of document.elementsFromPoint(client.x, client.y)) {
     const id = element.closest(".react-flow__node-component")?.getAttribute("data-id");
     if (id != null) return id;
   }
   return null;
+}
+
+export type ClientEvent = Pick<MouseEvent, "clientX" | "clientY">;
+
+export function clientPoint({ clientX, clientY }: ClientEvent): Position {
+  return { x: clientX, y: clientY };
 }

@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { isLocked } from "#src/core/design/queries.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { outermost } from "./containers.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 
@@ -27,9 +28,9 @@ export function moveFrameContents(
   contentIds: readonly string[],
   nodes: readonly FlowNode[],
 ): readonly NodeChange<FlowNode>[] {
-  const moves = changes.flatMap((change) => (change.type === "position" ? [change] : []));
+  const moves = changes.filter((change) => change.type === "position");
   const [lead] = moves;
-  const before = nodes.find(({ id }) => id === lead?.id)?.position;
+  const before = findById(nodes, lead?.id)?.position;
   const to = lead?.position;
   if (contentIds.length === 0 || to === undefined || before === undefined) return [];
   return nodes.flatMap(({ id, position: { x, y } }): NodeChange<FlowNode>[] => {

@@ -1,3 +1,5 @@
+import type { Position } from "#src/core/design/document.ts";
+import { offsetBetween } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 
 /** Boxes count as having moved as a group if their movements differ by at most this many canvas units. */
@@ -12,14 +14,14 @@ const minMovedFraction = 0.75;
  */
 export function isRearranged(before: ReadonlyMap<string, Box>, after: ReadonlyMap<string, Box>): boolean {
   if (before.size < 2 || before.size !== after.size) return false;
-  let first: { readonly x: number; readonly y: number } | null = null;
+  let first: Position | null = null;
   let isUniformOffset = true;
   let moved = 0;
   for (const [id, box] of after) {
     const previous = before.get(id);
     // A card changes its size only when it expands or collapses, which moves the others aside.
     if (previous === undefined || previous.width !== box.width || previous.height !== box.height) return false;
-    const offset = { x: box.x - previous.x, y: box.y - previous.y };
+    const offset = offsetBetween(previous, box);
     if (offset.x === 0 && offset.y === 0) continue;
     moved += 1;
     first ??= offset;

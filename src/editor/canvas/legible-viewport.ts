@@ -1,6 +1,7 @@
 import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
 import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** In pixels. */
@@ -18,7 +19,7 @@ export function legibleViewport(
   area: Box,
 ): { readonly x: number; readonly y: number; readonly zoom: number } {
   // Without the upper limit, one very long name would leave space for only two cards.
-  const zoom = clamp(Math.max(0, ...names.map(legibleZoomOf)), cardScales.least.minZoom, cardScales.medium.minZoom);
+  const zoom = clamp(maxOf(names, legibleZoomOf, 0), cardScales.least.minZoom, cardScales.medium.minZoom);
   const [first = { ...bounds, width: 0, height: 0 }] = clients;
   const all = boundingBoxOf([first, ...clients]);
   const center = centerOf(all.width * zoom <= area.width && all.height * zoom <= area.height ? all : first);

@@ -1,5 +1,6 @@
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { containsBox, containsPoint } from "#src/core/design/geometry/box.ts";
 
 /**
  * Returns the node that a dropped note or image is pinned to, or null. An image that surrounds the whole node is a
@@ -9,24 +10,15 @@ export function findPinTarget(
   design: Design,
   obstacles: ReadonlyMap<string, Box>,
   dropped: { readonly id: string; readonly box: Box | undefined },
-  { x, y }: Position,
+  point: Position,
 ): string | null {
   const type = design.annotations.get(dropped.id)?.type;
   if (type !== "note" && type !== "image") return null;
   for (const [id, box] of obstacles) {
     // Skip obstacles that aren't nodes, such as the note being dropped.
     if (!design.nodes.has(id)) continue;
-    const containsPoint = x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-    if (containsPoint) return type === "image" && dropped.box !== undefined && surrounds(dropped.box, box) ? null : id;
+    if (containsPoint(box, point))
+      return type === "image" && dropped.box !== undefined && containsBox(dropped.box, box) ? null : id;
   }
   return null;
-}
-
-function surrounds(outer: Box, inner: Box): boolean {
-  return (
-    outer.x <= inner.x &&
-    outer.y <= inner.y &&
-    outer.x + outer.width >= inner.x + inner.width &&
-    outer.y + outer.height >= inner.y + inner.height
-  );
 }

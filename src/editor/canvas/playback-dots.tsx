@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import type { Position } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import type { RequestDot } from "#src/core/metrics/simulation/request-dot-position.ts";
@@ -81,7 +82,7 @@ function withHidden<Value>(drawn: ReadonlyMap<string, Value>, { shownAs }: Colla
 function drawDot(
   context: CanvasRenderingContext2D,
   dot: RequestDot,
-  center: { readonly x: number; readonly y: number },
+  center: Position,
   radius: number,
   colors: DotColors,
 ): void {

@@ -1,5 +1,6 @@
-import type { ReactNode } from "react";
+import type { CSSProperties, ReactNode } from "react";
 import { createPortal } from "react-dom";
+import type { Box } from "#src/core/design/geometry/box.ts";
 import { useLayer } from "./react-flow-viewport.ts";
 
 // These replace React Flow's portals, which each search the whole diagram's DOM for their layer on every pan.
@@ -18,4 +19,8 @@ export function CanvasPortal({ children }: PortalProps) {
 export function EdgeLabelPortal({ children }: PortalProps) {
   const layer = useLayer(".react-flow__edgelabel-renderer");
   return layer === null ? null : createPortal(children, layer);
+}
+
+export function boxStyle({ x, y, width, height }: Box): CSSProperties {
+  return { transform: `translate(${x}px, ${y}px)`, width, height };
 }

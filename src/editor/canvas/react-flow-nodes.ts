@@ -2,8 +2,10 @@ import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -33,7 +35,7 @@ const annotationLayers: { readonly [Type in Annotation["type"]]?: number } = { f
  */
 export function flowNodesOf(
   design: Design,
-  isContainer: (kind: string) => boolean,
+  isContainer: IsContainer,
   selected: ReadonlySet<string>,
   previous: ReadonlyMap<string, FlowNode>,
 ): FlowNode[] {
@@ -133,7 +135,7 @@ function baseNodeProps(record: DesignNode | Annotation, selected: boolean, size:
   const parentId = anchorIdOf(record);
   return {
     id: record.id,
-    position: record.position ?? { x: 0, y: 0 },
+    position: record.position ?? zeroPoint,
     ...definedFields({ parentId }),
     selected,
     ...(record.locked === true ? { draggable: false } : {}),

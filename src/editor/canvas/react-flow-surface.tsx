@@ -1,27 +1,31 @@
 import {
   Background,
   BackgroundVariant,
+  type EdgeChange,
   type EdgeTypes,
   type NodeTypes,
   ReactFlow,
   SelectionMode,
   useStoreApi,
 } from "@xyflow/react";
-import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState, useSyncExternalStore } from "react";
+import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
+import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { ReparentFlash } from "./arrange/reparent-flash.tsx";
 import { canStartAutoPan } from "./auto-pan.ts";
 import styles from "./canvas.module.css";
 import { type CanvasTools, useCanvas, useCanvasTools } from "./canvas-context.ts";
+import type { OpenMenu } from "./canvas-state.ts";
 import { isContainerKind } from "./canvas-store.ts";
 import { ComparisonLayer } from "./comparison/comparison-layer.tsx";
 import { containerAt } from "./containers.ts";
@@ -32,7 +36,7 @@ import { ConnectionEdge } from "./edges/connection-edge.tsx";
 import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
-import { focusItem } from "./focus.ts";
+import { clientPoint, focusItem } from "./focus.ts";
 import { ContainerNode } from "./groups/container-node.tsx";
 import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
 import { dropOnDatabase } from "./insert/drop-component.ts";
@@ -74,7 +78,7 @@ export function FlowSurface() {
   const tool = useSession((state) => state.tool);
   const isReadOnly = useIsReadOnly();
   // On touch screens, dragging empty canvas pans, because there's no middle button.
-  const isTouch = useIsTouch();
+  const isTouch = useMedia("(pointer: coarse)");
   const isPlacing = typeof tool !== "string";
   const isSpaceHeld = useCanvas((state) => state.isSpaceHeld);
   const isExpanded = useCanvas((state) => state.expansion !== null);
@@ -149,10 +153,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
   const flowStore = useStoreApi();
   return useMemo(() => {
     const { canvas, session, view } = tools;
-    const clientPoint = (event: { readonly clientX: number; readonly clientY: number }) => ({
-      x: event.clientX,
-      y: event.clientY,
-    });
+
     const pointer = (event: MouseEvent | globalThis.MouseEvent | TouchEvent | ReactTouchEvent) => {
       const source = "changedTouches" in event ? event.changedTouches[0] : event;
       return source === undefined ? null : view.toCanvas(clientPoint(source));
@@ -175,10 +176,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       const source = "changedTouches" in event ? event.changedTouches[0] : event;
       return source !== undefined && frame !== null && canStartAutoPan(clientPoint(source), frame);
     };
-    const openMenu = (
-      event: MouseEvent | globalThis.MouseEvent,
-      on: { readonly type: "node" | "edge"; readonly id: string },
-    ) => {
+    const openMenu = (event: MouseEvent | globalThis.MouseEvent, on: Extract<OpenMenu["on"], { id: string }>) => {
       event.preventDefault();
       const { selectedNodes, selectedEdges } = session.store.getState();
       if (!selectedNodes.has(on.id) && !selectedEdges.has(on.id))
@@ -187,8 +185,8 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
     };
     return {
       onNodesChange: canvas.changeNodes,
-      onEdgesChange: (changes: readonly { readonly type: string }[]) =>
-        canvas.changeEdgeSelection(changes.filter(isSelection)),
+      onEdgesChange: (changes: readonly EdgeChange[]) =>
+        canvas.changeEdgeSelection(changes.filter((change) => change.type === "select")),
       onNodeMouseEnter: ({ buttons }: MouseEvent, { id, type }: FlowNode) => {
         // Skip hover updates during a zoomed-out drag, because every move enters a different node.
         if (buttons === 0 || canvas.getState().detail === "full")
@@ -204,10 +202,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       onClickCapture: readModifiers,
       onNodeDragStart: (event: globalThis.MouseEvent | TouchEvent, _node: FlowNode, nodes: FlowNode[]) => {
         const point = pointer(event);
-        const offset =
-          point === null || pointerDownPoint === null
-            ? { x: 0, y: 0 }
-            : { x: point.x - pointerDownPoint.x, y: point.y - pointerDownPoint.y };
+        const offset = point === null || pointerDownPoint === null ? zeroPoint : offsetBetween(pointerDownPoint, point);
         canvas.startDrag(nodes, offset, event.altKey);
         lastViewport = view.viewport();
         frame = view.frame();
@@ -307,17 +302,6 @@ function extendsSelection({ shiftKey, metaKey, ctrlKey }: MouseEvent | ReactTouc
   return shiftKey || metaKey || ctrlKey;
 }
 
-const coarsePointerQuery = matchMedia("(pointer: coarse)");
-
-function watchPointer(listener: () => void): () => void {
-  coarsePointerQuery.addEventListener("change", listener);
-  return () => coarsePointerQuery.removeEventListener("change", listener);
-}
-
-function useIsTouch(): boolean {
-  return useSyncExternalStore(watchPointer, () => coarsePointerQuery.matches);
-}
-
 /** Returns true if a point is within `tolerance` of a box's border. */
 function isNearBorder(box: Box | undefined, { x, y }: Position, tolerance: number): boolean {
   if (box === undefined) return false;
@@ -328,10 +312,4 @@ function isNearBorder(box: Box | undefined, { x, y }: Position, tolerance: numbe
 /** Alt-dragging moves a frame without its contents, but duplicates any other item. */
 function isFrame({ data }: FlowNode): boolean {
   return "type" in data.record && data.record.type === "frame";
-}
-
-function isSelection(change: {
-  readonly type: string;
-}): change is { readonly type: "select"; readonly id: string; readonly selected: boolean } {
-  return change.type === "select";
 }

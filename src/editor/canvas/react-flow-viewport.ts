@@ -1,6 +1,8 @@
-import { type ReactFlowState, useReactFlow, useStore, useStoreApi } from "@xyflow/react";
+import { type ReactFlowState, useReactFlow, useStore, useStoreApi, type Viewport } from "@xyflow/react";
 import { useLayoutEffect, useMemo, useState } from "react";
 import type { Position } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { centerOf, containsBox } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { findBestFitArea } from "./fit-area.ts";
@@ -17,12 +19,12 @@ export interface FlowView {
   /** Returns the bounds of the canvas element, in client pixels. */
   frame(): Box;
   /** Returns the canvas size and the boxes of the overlays that cover it, in pixels relative to the canvas. */
-  measureOverlays(): { readonly frame: Pick<Box, "width" | "height">; readonly covered: readonly Box[] };
+  measureOverlays(): { readonly frame: Size; readonly covered: readonly Box[] };
   zoom(): number;
   /** Returns the viewport transform: pixels = canvas units × zoom + offset. */
-  viewport(): { readonly x: number; readonly y: number; readonly zoom: number };
+  viewport(): Viewport;
   /** Restores a saved viewport without animation. */
-  setViewport(viewport: ReturnType<FlowView["viewport"]>): void;
+  setViewport(viewport: Viewport): void;
   zoomBy(factor: number): void;
   /** Zooms around a point in client pixels, without animation. The content at that point moves to `to`. */
   zoomAt(client: Position, factor: number, to?: Position): void;
@@ -88,6 +90,15 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
     const uncoveredArea = () => findBestFitArea(size(), covered(size()), { width: 1, height: 1 }, 1).box;
     // Zoom to fit can go below the minimum, so that it always shows everything.
     const limit = (zoom: number) => clamp(zoom, Math.min(zoomBounds.min, flow.getZoom()), zoomBounds.max);
+    const centerIn = (area: Box, box: Box, zoom: number, isInstant?: boolean): void =>
+      void flow.setViewport(
+        {
+          x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
+          y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
+          zoom,
+        },
+        animationOptions(isInstant),
+      );
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
       toClient: (position) => flow.flowToScreenPosition({ ...position }),
@@ -98,10 +109,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
         const topLeft = flow.screenToFlowPosition({ x: left + x, y: top + y });
         return { ...topLeft, width: width / zoom, height: height / zoom };
       },
-      center() {
-        const { x, y, width, height } = view.visibleArea();
-        return { x: x + width / 2, y: y + height / 2 };
-      },
+      center: () => centerOf(view.visibleArea()),
       frame: size,
       measureOverlays: () => ({ frame: size(), covered: covered(size()) }),
       zoom: flow.getZoom,
@@ -123,14 +131,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       fit(box, { isInstant = false, maxZoom = maxFitZoom } = {}) {
         const uncoveredArea = findBestFitArea(size(), covered(size()), box, maxZoom);
         const zoom = uncoveredArea.zoom > 0 ? uncoveredArea.zoom : zoomBounds.min;
-        void flow.setViewport(
-          {
-            x: uncoveredArea.box.x + (uncoveredArea.box.width - box.width * zoom) / 2 - box.x * zoom,
-            y: uncoveredArea.box.y + (uncoveredArea.box.height - box.height * zoom) / 2 - box.y * zoom,
-            zoom,
-          },
-          animationOptions(isInstant),
-        );
+        centerIn(uncoveredArea.box, box, zoom, isInstant);
       },
       reveal(box, isInstant) {
         const free = uncoveredArea();
@@ -149,23 +150,13 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
         else view.fit(box);
       },
       revealWithContext(box, rest, isInstant) {
-        const { x, y, width, height } = view.visibleArea();
-        const isShown = box.x >= x && box.y >= y && box.x + box.width <= x + width && box.y + box.height <= y + height;
-        if (isShown) return;
+        if (containsBox(view.visibleArea(), box)) return;
         const zoom = flow.getZoom();
         const fitAreaFor = (all: Box) => findBestFitArea(size(), covered(size()), all, zoom);
         const minZoom = Math.min(zoom, minContextZoom);
         const target = fitAreaFor(rest).zoom >= minZoom ? rest : box;
         const free = fitAreaFor(target);
-        const next = Math.max(minZoom, free.zoom);
-        void flow.setViewport(
-          {
-            x: free.box.x + (free.box.width - target.width * next) / 2 - target.x * next,
-            y: free.box.y + (free.box.height - target.height * next) / 2 - target.y * next,
-            zoom: next,
-          },
-          animationOptions(isInstant),
-        );
+        centerIn(free.box, target, Math.max(minZoom, free.zoom), isInstant);
       },
     };
     return view;

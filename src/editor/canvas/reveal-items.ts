@@ -1,13 +1,14 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import { withCardOverhang } from "./fit-area.ts";
-import type { FitOptions } from "./react-flow-viewport.ts";
+import type { FitOptions, FlowView } from "./react-flow-viewport.ts";
 
 /** Returns the bounding box of the items, or null if none of them is on the canvas. A hidden item counts as its card. */
 export function boundsOfItems({ canvas }: CanvasTools, ids: Iterable<string>): Box | null {
   const { boxes, removedBoxes, groups, routes } = canvas.getState();
-  const cornersOf = (id: string) => routes.get(id)?.points.map(({ x, y }) => ({ x, y, width: 0, height: 0 })) ?? [];
+  const cornersOf = (id: string) => routes.get(id)?.points.map(pointBox) ?? [];
   const found = [...ids].flatMap(
     (id) => boxes.get(groups.shownAs.get(id) ?? id) ?? removedBoxes.get(id) ?? cornersOf(id),
   );
@@ -28,4 +29,15 @@ export function revealWithDiagram(tools: CanvasTools, box: Box, isInstant?: bool
 export function fitToItems(tools: CanvasTools, ids: Iterable<string>, options?: FitOptions): void {
   const box = boundsOfItems(tools, ids);
   if (box !== null) tools.view.fit(withCardOverhang(box), options);
+}
+
+/** Pans to the items, and zooms out if they don't fit. */
+export function revealItems(tools: CanvasTools, ids: Iterable<string>): void {
+  const box = boundsOfItems(tools, ids);
+  if (box !== null) tools.view.revealOrFit(box);
+}
+
+/** Converts a box from canvas units to pixels. */
+export function toScreenBox(box: Box, { x, y, zoom }: ReturnType<FlowView["viewport"]>): Box {
+  return { x: box.x * zoom + x, y: box.y * zoom + y, width: box.width * zoom, height: box.height * zoom };
 }

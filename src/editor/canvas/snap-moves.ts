@@ -1,6 +1,8 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { translate } from "#src/core/design/geometry/box.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { align, type Guide } from "./alignment.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 
@@ -24,7 +26,7 @@ export function snapMoves(
   isStationary: (id: string) => boolean,
 ): { readonly changes: readonly NodeChange<FlowNode>[]; readonly guides: readonly Guide[] } {
   const first = changes.find((change) => change.type === "position");
-  const node = nodes.find(({ id }) => id === first?.id);
+  const node = findById(nodes, first?.id);
   const box = boxes.get(first?.id ?? "");
   if (first?.position === undefined || node === undefined || box === undefined)
     return { changes, guides: currentGuides };
@@ -47,11 +49,11 @@ export function snapMoves(
 
 export function offsetMoves(
   changes: readonly NodeChange<FlowNode>[],
-  { x, y }: Position,
+  offset: Position,
 ): readonly NodeChange<FlowNode>[] {
   return changes.map((change) =>
     change.type === "position" && change.position !== undefined
-      ? { ...change, position: { x: change.position.x + x, y: change.position.y + y } }
+      ? { ...change, position: translate(change.position, offset) }
       : change,
   );
 }

@@ -2,6 +2,7 @@ import { useLayoutEffect } from "react";
 import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
@@ -15,7 +16,7 @@ import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import { legibleViewport } from "./legible-viewport.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
-import { allItemIds, boundsOfItems } from "./reveal-items.ts";
+import { allItemIds, boundsOfItems, toScreenBox } from "./reveal-items.ts";
 import { fitExpansion } from "./shards/follow-expansion.ts";
 
 type Viewport = ReturnType<FlowView["viewport"]>;
@@ -85,7 +86,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
       ui.set(lastViewportSlice, tools.view.viewport());
       cancelAnimationFrame(animationFrame);
       window.removeEventListener("resize", onResize);
-      for (const unsubscribe of subscriptions) unsubscribe();
+      callAll(subscriptions);
     };
   }, [tools, frame]);
 }
@@ -143,7 +144,7 @@ function refit(tools: CanvasTools, isInstant: boolean): void {
   }
   const viewport = view.viewport();
   const { frame, covered } = view.measureOverlays();
-  const isVisible = (box: Box) => isUncovered(toScreen(withCardOverhang(box), viewport), frame, covered);
+  const isVisible = (box: Box) => isUncovered(toScreenBox(withCardOverhang(box), viewport), frame, covered);
   if ([...canvas.getState().boxes.values()].every(isVisible)) return;
   const fitZoom = findBestFitArea(frame, covered, withCardOverhang(bounds), viewport.zoom).zoom;
   // A user who has zoomed far into a large design would lose their place, so keep only the selection in view.
@@ -164,10 +165,6 @@ function isFitted({ session, view }: CanvasTools): boolean {
 
 function isSameViewport(first: Viewport, second: Viewport): boolean {
   return distanceBetween(second, first) < 1 && Math.abs(first.zoom - second.zoom) < 0.001;
-}
-
-function toScreen(box: Box, { x, y, zoom }: Viewport): Box {
-  return { x: box.x * zoom + x, y: box.y * zoom + y, width: box.width * zoom, height: box.height * zoom };
 }
 
 function componentBoxes({ nodes, boxes }: CanvasState): ReadonlyMap<string, Box> {

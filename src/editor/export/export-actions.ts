@@ -1,7 +1,7 @@
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { type Action, alwaysEnabled, requireAnalysis } from "#src/editor/session/actions.ts";
+import { type Action, requireAnalysis } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { type ShareTabId, selectedJourneySlice, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
@@ -35,9 +35,7 @@ export function exportActions(session: Session): readonly Action[] {
     id: `share-${tab}`,
     name,
     group: "design",
-    shortcuts: [],
     keywords,
-    disabledReason: alwaysEnabled,
     run: () => showShareDialog(session, tab),
   });
 
@@ -48,7 +46,6 @@ export function exportActions(session: Session): readonly Action[] {
     id: `export-sequence-${format.toLowerCase()}`,
     name: `Export sequence as ${format}`,
     group: "design",
-    shortcuts: [],
     keywords: ["journey", "sequence diagram"],
     disabledReason: () => (uiStore(session).get(selectedJourneySlice) === null ? "Select a journey first." : null),
     run: () =>
@@ -86,7 +83,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-copy-words",
       name: "Copy description",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "clipboard", "prompt"],
       disabledReason: requireAnalysis,
       run: () => void run((exporters, state) => exporters.copyDescription(state)),
@@ -95,7 +91,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-copy-tables",
       name: "Copy visible tables",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "clipboard", "spreadsheet"],
       disabledReason: requireAnalysis,
       run: () => void run((exporters) => exporters.copyTables()),
@@ -106,7 +101,6 @@ export function exportActions(session: Session): readonly Action[] {
       group: "design",
       shortcuts: ["Ctrl+Shift+S"],
       keywords: ["export", "save", "json", "backup"],
-      disabledReason: alwaysEnabled,
       run: () => {
         const { design } = session.store.getState();
         download(fileName(design.name, "plimsoll.json"), printDesignFile(withStoredProducts(design)));
@@ -125,7 +119,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-png",
       name: "Export as PNG",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "image"],
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.downloadPng(session, 1)),
@@ -134,7 +127,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-png-2",
       name: "Export as PNG (2×)",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "image", "retina", "2x", "large"],
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.downloadPng(session, 2)),
@@ -143,7 +135,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-page",
       name: "Export report as HTML",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "document", "page"],
       disabledReason: requireAnalysis,
       run: () => void run((exporters) => exporters.downloadHtmlReport(session)),
@@ -152,7 +143,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-report",
       name: "Export report as Markdown",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "document"],
       disabledReason: requireAnalysis,
       run: () => void run((exporters) => exporters.downloadMarkdownReport(session)),
@@ -161,7 +151,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-copy-summary",
       name: "Copy summary as Markdown",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "clipboard", "review", "mermaid", "verdict"],
       disabledReason: requireAnalysis,
       run: () => void run((exporters) => exporters.copySummary(session)),
@@ -170,7 +159,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-copy-github",
       name: "Copy for GitHub",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "clipboard", "mermaid", "readme", "markdown", "gitlab"],
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.copyForGitHub(session)),
@@ -188,7 +176,6 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-copy-svg",
       name: "Copy as SVG",
       group: "design",
-      shortcuts: [],
       keywords: ["export", "clipboard", "vector"],
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.copySvg(session)),

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, idsOf } from "#src/core/util/collections.ts";
 import type { DesignStorage, DesignSummary } from "#src/editor/session/ports.ts";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -52,7 +52,7 @@ export function DesignList({
           {
             id: "rename",
             label: "Rename",
-            onSelect: () => setRenamed({ id: design.id, order: displayed.map(({ id }) => id) }),
+            onSelect: () => setRenamed({ id: design.id, order: idsOf(displayed) }),
           },
           { id: "duplicate", label: "Duplicate", onSelect: () => commands.duplicate(design) },
           {

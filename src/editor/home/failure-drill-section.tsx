@@ -1,5 +1,6 @@
 import { useId, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -45,7 +46,7 @@ export function FailureDrillSection({ onStartDrill, onProblem }: FailureDrillSec
           />
           <Button
             onClick={() => {
-              const system = systems.find(({ id }) => id === chosen) ?? pickRandomSystem();
+              const system = findById(systems, chosen) ?? pickRandomSystem();
               void startFromTemplate(system, onStartDrill, onProblem);
             }}
           >

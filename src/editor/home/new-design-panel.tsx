@@ -1,5 +1,6 @@
 import { Download } from "lucide-react";
 import type { Design } from "#src/core/design/document.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -18,7 +19,7 @@ interface NewDesignPanelProps {
 }
 
 /** One template from each of the first four groups, to show the variety. */
-const featuredTemplates = [...new Map(templates.toReversed().map((template) => [template.group, template])).values()]
+const featuredTemplates = [...keyBy(templates.toReversed(), (template) => template.group).values()]
   .toReversed()
   .slice(0, 4);
 

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { ascending, definedFields, unique } from "#src/core/util/collections.ts";
+import { ascending, definedFields, idsOf, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -38,7 +38,7 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
     ({ group }) => isSearching || selectedGroup === null || group === selectedGroup,
   );
   const hasBlankCard = !isSearching && selectedGroup === null;
-  const cardIds = [...(hasBlankCard ? [blankCardId] : []), ...shown.map(({ id }) => id)];
+  const cardIds = [...(hasBlankCard ? [blankCardId] : []), ...idsOf(shown)];
   const tabStop = cardIds.find((id) => id === focused) ?? cardIds[0];
 
   function moveFocus(event: KeyboardEvent): void {

@@ -1,7 +1,6 @@
 import { type RefObject, useEffect, useMemo, useState } from "react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import type { Result } from "#src/core/util/result.ts";
-import type { DesignStorage, DesignSummary, StorageError, WriterLock } from "#src/editor/session/ports.ts";
+import type { DesignStorage, DesignSummary, StorageResult, WriterLock } from "#src/editor/session/ports.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import { type Renaming, startRenaming } from "./start-renaming.ts";
@@ -39,7 +38,7 @@ const openElsewhereMessage = (name: string): string => `"${name}" is open in ano
 export function useDesignCommands(storage: DesignStorage, lock: WriterLock): DesignCommands {
   const showToast = useToast();
   return useMemo(() => {
-    async function reportFailure(work: Promise<Result<unknown, StorageError>>): Promise<boolean> {
+    async function reportFailure(work: Promise<StorageResult<unknown>>): Promise<boolean> {
       const outcome = await work;
       if (!outcome.ok) showToast({ message: outcome.problem.message, tone: "over" });
       return outcome.ok;
@@ -51,7 +50,7 @@ export function useDesignCommands(storage: DesignStorage, lock: WriterLock): Des
      */
     async function withWriterLock(
       design: DesignSummary,
-      work: () => Promise<Result<unknown, StorageError>>,
+      work: () => Promise<StorageResult<unknown>>,
     ): Promise<boolean> {
       const heldLock = await lock.acquire(design.id, false);
       if (heldLock === null) {

@@ -2,6 +2,7 @@ import { type JSX, useEffect, useRef, useState } from "react";
 import { setMonthlyCost } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
@@ -68,7 +69,7 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
                 </SettingsGroup>
               </div>
             ))
-          : [...new Set(matches.map(({ group }) => group))].map((title) => (
+          : unique(matches.map(({ group }) => group)).map((title) => (
               <InspectorSection key={title} title={title || "More settings"}>
                 {matches
                   .filter(({ group }) => group === title)

@@ -12,14 +12,15 @@ import {
   clearMachineOverrides,
   machineOverrides,
 } from "#src/core/editing/deployment-commands.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, unique } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { useRequestedFocus } from "./setting-input.tsx";
 
-interface FieldProps {
+export interface FieldProps {
   readonly node: DesignNode;
   readonly kind: ComponentKind;
 }
@@ -41,7 +42,7 @@ export function ProductField({ node, kind }: FieldProps): JSX.Element | null {
   const service = serviceOf(node.settings);
   const current =
     deployment === null
-      ? (services.find(({ id }) => id === presetOf(node, kind)?.id) ??
+      ? (findById(services, presetOf(node, kind)?.id) ??
         services.find(({ settings }) => service && serviceOf(settings) === service))
       : products.find((product) => product === deployment.product);
   const isCustom =
@@ -54,7 +55,7 @@ export function ProductField({ node, kind }: FieldProps): JSX.Element | null {
   const toOptions = (rows: readonly { readonly id: string; readonly title: string }[], group?: string) =>
     rows.map((each) => ({ value: each.id, label: each.title, ...(group && products.length > 0 && { group }) }));
   const choose = (value: string): void => {
-    const preset = kind.presets.find((each) => each.id === value);
+    const preset = findById(kind.presets, value);
     if (preset === undefined) runOrNotify(`Set product of ${name}`, chooseProduct, { id, productId: value });
     else runOrNotify(`Use ${preset.title} for ${name}`, choosePreset, { ...preset, id });
   };
@@ -107,7 +108,7 @@ export function OverrideNotice({ node, kind }: FieldProps): JSX.Element {
   const isReadOnly = useIsReadOnly();
   const { id, name = id } = node;
   const keys = machineOverrides(node, kind);
-  const nouns = new Intl.ListFormat("en-US").format(keys.map((key) => overrideNouns[key] ?? "service time"));
+  const nouns = joinWithAnd(keys.map((key) => overrideNouns[key] ?? "service time"));
   const isCalibrated = keys.every((key) => calibrationStatusOf(node, key) !== null);
   const isOne = keys.length === 1;
   return (

@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
 import { FieldRow } from "./field-row.tsx";
@@ -13,7 +13,7 @@ import styles from "./journey-inspector.module.css";
 
 /** Edits the design's name and its requirements, with the estimates that follow from them. */
 export function DesignInspector() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const { run } = useSessionCommands();
   const rows = computeEstimates(design.requirements, null).flatMap((group) => group.rows);
   const estimates = (...ids: readonly string[]): readonly EstimateRow[] => rows.filter(({ id }) => ids.includes(id));

@@ -10,7 +10,7 @@ import {
 import type { JsonValue } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
@@ -168,12 +168,13 @@ function PercentileFields({
 function describeBaseLatency(form: SettingsForm, isMeasured: boolean): string {
   const { concurrency, capacity, serviceMs, delayMs, requested, variability, p50, p99 } = baseLatencyOf(form);
   const isLimited = !isMeasured && variability < 0.99 * requested;
-  return [
-    `Without queueing: mean ${formatDurationMs(serviceMs + delayMs)}, p50 ${formatDurationMs(p50)}, p99 ${formatDurationMs(p99)}.`,
-    delayMs > 0.01 * serviceMs && `${formatDurationMs(delayMs)} of that is constant delay.`,
-    isLimited && `This distribution limits the variability to ${formatNumber(variability)}.`,
-    isMeasured && `Concurrency ${formatNumber(concurrency)} serves ${formatRateOf(capacity)} per instance.`,
-  ]
-    .filter(Boolean)
-    .join(" ");
+  return joinNonEmpty(
+    [
+      `Without queueing: mean ${formatDurationMs(serviceMs + delayMs)}, p50 ${formatDurationMs(p50)}, p99 ${formatDurationMs(p99)}.`,
+      delayMs > 0.01 * serviceMs && `${formatDurationMs(delayMs)} of that is constant delay.`,
+      isLimited && `This distribution limits the variability to ${formatNumber(variability)}.`,
+      isMeasured && `Concurrency ${formatNumber(concurrency)} serves ${formatRateOf(capacity)} per instance.`,
+    ],
+    " ",
+  );
 }

@@ -14,7 +14,7 @@ import { routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts"
 import { routedSettings } from "#src/core/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -62,7 +62,7 @@ const modes = [
 
 export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element {
   const session = useSessionCommands();
-  const report = useSession((state) => state.report?.edges.find(({ id }) => id === edge.id));
+  const report = useSession((state) => findById(state.report?.edges, edge.id));
   const edgeName = connectionName(design, edge);
   const isCall = edge.drawnOnly !== true;
   const ends = unique([edge.source, edge.target]).flatMap((id) => design.nodes.get(id) ?? []);
@@ -248,23 +248,15 @@ function inferredSettings(
   return inferred;
 }
 
-interface EdgeOrderProps {
-  readonly design: Design;
-  readonly edge: DesignEdge;
-}
-
 /**
  * Shows and changes a call's position among the caller's calls. Calls run in this order unless a setting overrides it.
  */
-function EdgeOrder({ design, edge }: EdgeOrderProps) {
+function EdgeOrder({ design, edge }: EdgeInspectorProps) {
   const session = useSessionCommands();
   const siblings = callsFrom(design, edge.source);
   const index = siblings.findIndex(({ id }) => id === edge.id);
   if (siblings.length < 2 || index === -1) return null;
-  function move(to: number): void {
-    const error = session.run("Reorder calls", reorderEdge, { id: edge.id, index: to });
-    if (error !== null) session.notify("problem", error);
-  }
+  const move = (to: number) => session.runOrNotify("Reorder calls", reorderEdge, { id: edge.id, index: to });
   return (
     <div className={styles["bar"]}>
       <span>

@@ -6,7 +6,7 @@ import { updateAnnotation } from "#src/core/design/commands/annotation-commands.
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DesignInspector } from "./design-inspector.tsx";
@@ -18,7 +18,7 @@ import { NodeInspector } from "./node-inspector.tsx";
 import type { Inspected } from "./use-inspected.ts";
 
 export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX.Element {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   if (inspected.type === "design") {
     const tile = (
       <PlainTile>

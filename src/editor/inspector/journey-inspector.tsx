@@ -15,7 +15,7 @@ import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { RangeEditor } from "#src/editor/shared/range-editor.tsx";
 import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
@@ -31,7 +31,7 @@ import { type JourneyEditor, useJourneyEditor } from "./use-journey-editor.ts";
 
 /** Edits a journey: its traffic and SLOs first, and then the rest in folded groups. */
 export function JourneyInspector({ id }: { readonly id: string }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const journey = design.journeys.get(id);
   if (journey === undefined) return null;
   return (

@@ -2,11 +2,10 @@ import { Check, ChevronDown } from "lucide-react";
 import { type JSX, type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { DesignNode } from "#src/core/design/document.ts";
 import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -17,18 +16,14 @@ import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import type { FieldProps } from "./deployment-fields.tsx";
 import { FieldRow } from "./field-row.tsx";
 import { currentMachine, formatMemory, formatSize, type MachineOption, machineOptions } from "./machine-options.ts";
 import styles from "./machine-picker.module.css";
 import { useRequestedFocus } from "./setting-input.tsx";
 import { useMachineOutcomes } from "./use-machine-outcomes.ts";
 
-interface MachinePickerProps {
-  readonly node: DesignNode;
-  readonly kind: ComponentKind;
-}
-
-export function MachinePicker({ node, kind }: MachinePickerProps): JSX.Element {
+export function MachinePicker({ node, kind }: FieldProps): JSX.Element {
   const { runOrNotify } = useSessionCommands();
   const [isOpen, setOpen] = useState(false);
   const isWide = useMedia("(min-width: 900px)");
@@ -65,7 +60,7 @@ export function MachinePicker({ node, kind }: MachinePickerProps): JSX.Element {
   );
 }
 
-interface MachineListProps extends MachinePickerProps {
+interface MachineListProps extends FieldProps {
   readonly current: MachineOption;
   readonly onChoose: (option: MachineOption) => void;
 }
@@ -85,7 +80,7 @@ function MachineList({ node, kind, current, onChoose }: MachineListProps): JSX.E
   const wanted = [active ?? [], options.slice(firstVisible, firstVisible + visibleRows)].flat();
   const outcomeOf = useMachineOutcomes(
     node.id,
-    [...new Set(wanted)].map(({ choice }) => choice),
+    unique(wanted).map(({ choice }) => choice),
   );
   const isAuto = isAutoSized(node, kind);
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each search starts at its active row.

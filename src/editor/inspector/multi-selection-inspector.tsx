@@ -2,10 +2,11 @@ import { Boxes, Copy, Trash2 } from "lucide-react";
 import type { JSX, ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, JsonValue, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, sum } from "#src/core/util/collections.ts";
+import { addTo, idsOf, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -108,7 +109,7 @@ function SharedSettings({
       run(
         `Set ${inSentence(field.title)} of ${nodes.length} components`,
         setSettingOnNodes,
-        { ids: nodes.map(({ id }) => id), key: field.name, value },
+        { ids: idsOf(nodes), key: field.name, value },
         `several ${field.name}`,
       ),
   };
@@ -132,15 +133,8 @@ const setSettingOnNodes: Command<{
   readonly ids: readonly string[];
   readonly key: string;
   readonly value: JsonValue | undefined;
-}> = (design, { ids, key, value }) => {
-  let changed = design;
-  for (const id of ids) {
-    const outcome = setNodeSetting(changed, { id, key, value });
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
-  return { ok: true, value: changed };
-};
+}> = (design, { ids, key, value }) =>
+  applyEach(design, ids, (changed, id) => setNodeSetting(changed, { id, key, value }));
 
 function ActionButton({ id, icon, label }: { readonly id: string; readonly icon: ReactNode; readonly label: string }) {
   const found = useAction(id);

@@ -21,7 +21,7 @@ import { InspectorGroup } from "./inspector-group.tsx";
 import { KindPageDialog } from "./kind-page-dialog.tsx";
 import { ConfidenceBadge } from "./setting-help-popover.tsx";
 
-interface NodeProps {
+export interface NodeProps {
   readonly design: Design;
   readonly node: DesignNode;
   readonly kind: ComponentKind;
@@ -134,7 +134,7 @@ export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
 }
 
 /** Names the preset or product that a component's settings match, and cites the source of its values. */
-function PresetNote({ node, kind }: { readonly node: DesignNode; readonly kind: ComponentKind }) {
+function PresetNote({ node, kind }: Omit<NodeProps, "design">) {
   const preset = presetOf(node, kind) ?? kind.deployment(node.settings)?.product ?? null;
   if (preset === null) return null;
   const { title, source } = preset;

@@ -4,9 +4,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
@@ -20,16 +18,14 @@ import { HostingField, OverrideNotice, ProductField } from "./deployment-fields.
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
 import { MachinePicker } from "./machine-picker.tsx";
+import type { NodeProps } from "./node-identity.tsx";
 import { KindMenuButton } from "./node-identity.tsx";
 import { NodeList } from "./node-list.tsx";
 import { choicesOf, countSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";
 import type { SettingsForm } from "./settings-form.ts";
 
-interface NodeInputsProps {
-  readonly design: Design;
-  readonly node: DesignNode;
-  readonly kind: ComponentKind;
+interface NodeInputsProps extends NodeProps {
   readonly form: SettingsForm;
   readonly names: readonly string[];
 }

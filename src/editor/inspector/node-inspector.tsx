@@ -5,7 +5,6 @@ import { canCalibrate } from "#src/core/calibration/targets.ts";
 import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
@@ -22,6 +21,7 @@ import styles from "./inspector.module.css";
 import { InspectorFrame } from "./inspector-frame.tsx";
 import { MeasurementsGroup } from "./measurements-group.tsx";
 import { NodeConnections } from "./node-connections.tsx";
+import type { NodeProps } from "./node-identity.tsx";
 import { NodeIdentity, NodeRationale } from "./node-identity.tsx";
 import { NodeInputs } from "./node-inputs.tsx";
 import { NodeMetricsGroup } from "./node-metrics-group.tsx";
@@ -32,14 +32,8 @@ import { nodeSettingsForm } from "./settings-form.ts";
 import { TraitsGroup } from "./traits-group.tsx";
 import { useMainSettings } from "./use-main-settings.ts";
 
-interface NodeInspectorProps {
-  readonly design: Design;
-  readonly node: DesignNode;
-  readonly kind: ComponentKind;
-}
-
 /** Shows a component's main inputs, the utilization, cost, and worst risk that follow from them, and then the rest. */
-export function NodeInspector({ design, node, kind }: NodeInspectorProps): JSX.Element {
+export function NodeInspector({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);
   const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;
@@ -102,7 +96,7 @@ function QuestionButton({ id }: { readonly id: string }): JSX.Element | null {
 }
 
 /** Returns "200 req/s of 500 max", or the type if the component has no traffic or no limit. */
-function Subtitle({ design, node, kind }: NodeInspectorProps): string {
+function Subtitle({ design, node, kind }: NodeProps): string {
   const metrics = useSession(({ nodeMetrics }) => nodeMetrics.get(node.id));
   if (node.guessed?.["kind"] === "position") return `${kind.title} (guessed)`;
   if (!metrics?.demandPerSecond || !metrics.demandUtilization || metrics.blockedBy !== undefined) return kind.title;

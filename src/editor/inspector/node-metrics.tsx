@@ -11,6 +11,7 @@ import { retryMetrics } from "#src/core/metrics/definitions/retry-metrics.ts";
 import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatMultiple } from "#src/core/util/format.ts";
 import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -109,7 +110,7 @@ function renderOptionalMetrics(report: NodeReport, name: string): readonly React
 
 export function NodeMetrics({ node, title }: { readonly node: DesignNode; readonly title?: string }) {
   const { id, name = id } = node;
-  const report = useSession((state) => state.report?.nodes.find((each) => each.id === id));
+  const report = useSession((state) => findById(state.report?.nodes, id));
   const load = useSession((state) => state.report?.load ?? 1);
   if (report === undefined) return null;
   const hasCapacity = report.capacityPerSecond !== null;

@@ -6,10 +6,10 @@ import { componentCost, costLineTitle, formatCostProduct } from "#src/core/metri
 import { describeMemoryPressure, formatResourceUse } from "#src/core/metrics/text/resource-text.ts";
 import { describeHeldBackDemand, formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatMultiple, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { InspectorSection } from "./inspector-group.tsx";
 import styles from "./node-usage.module.css";
@@ -17,7 +17,7 @@ import styles from "./node-usage.module.css";
 /** Like the card, it describes a database's primaries or its replicas, whichever are busier. */
 export function NodeResources({ id }: { readonly id: string }): JSX.Element | null {
   const report = useSession((state) => state.report);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const card = useSession(({ nodeMetrics }) => nodeMetrics.get(id));
   const rows = report?.nodes.filter((each) => ownerId(each.id) === id) ?? [];
   const row = maxBy(rows, ({ demandUtilization }) => demandUtilization);
@@ -60,7 +60,7 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
             );
           })}
         </ul>
-        <small>{notes.filter(Boolean).join(" ")}</small>
+        <small>{joinNonEmpty(notes, " ")}</small>
       </InspectorSection>
     </div>
   );

@@ -2,7 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 
 /** Counts that users change one at a time. */
@@ -127,7 +127,7 @@ export function groupSettings(
     const title = field.group || "More settings";
     if (!shown.includes(field.name)) appendTo(groups, title, field);
   }
-  for (const members of groups.values()) members.sort((a, b) => Number(a.advanced) - Number(b.advanced));
+  for (const members of groups.values()) members.sort(ascending((item) => Number(item.advanced)));
   return groups;
 }
 

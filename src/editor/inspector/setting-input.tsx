@@ -1,6 +1,7 @@
 import { Check, RotateCcw } from "lucide-react";
 import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { JsonValue } from "#src/core/design/document.ts";
+import { ownField } from "#src/core/design/json-value.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
@@ -67,7 +68,7 @@ function SettingRow({
 }: SettingInputProps & { readonly field: SettingField }): JSX.Element {
   const { name, title } = field;
   const { values, ranges } = form;
-  const explicitValue = Object.hasOwn(values, name) ? values[name] : undefined;
+  const explicitValue = ownField(values, name);
   const { rejectedEdit, attempt, revert } = useRejectedEdit<JsonValue | undefined>(explicitValue);
   const revertEdit = useDiscardDraft(title) ?? (rejectedEdit === null ? null : revert);
   const row = useRequestedFocus(name);

@@ -37,7 +37,7 @@ function Questions(): ReactNode {
     id,
     label,
     icon: <Icon />,
-    disabledReason: disabledReason(session.store.getState()) ?? undefined,
+    disabledReason: disabledReason?.(session.store.getState()) ?? undefined,
     onSelect: run,
   });
   const entries = questionActions(session).flatMap((action) => {

@@ -1,5 +1,6 @@
 import { type ComponentProps, useCallback } from "react";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
+import { findById } from "#src/core/util/collections.ts";
 import type { Tool } from "#src/editor/session/session.ts";
 import { addToSelectedDatabase } from "#src/editor/shared/components/add-to-database.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
@@ -35,10 +36,7 @@ export function useAddAtCenter(): (choice: ComponentChoice) => void {
   return useCallback(
     (choice) => {
       session.setTool(placementTool(choice));
-      actions
-        .getState()
-        .actions.find(({ id }) => id === "place-armed")
-        ?.run();
+      findById(actions.getState().actions, "place-armed")?.run();
     },
     [session, actions],
   );

@@ -2,7 +2,8 @@ import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useMemo, u
 import { flushSync } from "react-dom";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import { unique } from "#src/core/util/collections.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
@@ -10,6 +11,7 @@ import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/hand
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
+  useDesign,
   useIsReadOnly,
   useRegisteredActions,
   useSession,
@@ -53,7 +55,7 @@ function QuickAddInput() {
   const history = useQuickAddHistory();
   /** The last component added. If nothing is selected, text that starts with an arrow connects from it. */
   const lastAdded = useRef<ReadonlySet<string>>(new Set());
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const selected = useSession((state) => state.selectedNodes);
   // Memoized so that the start position on an empty canvas stays fixed while the viewport follows the preview.
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
@@ -70,7 +72,7 @@ function QuickAddInput() {
   );
   useEffect(() => {
     const reused = preview?.plan.mentions.flatMap(({ node, isNew }) => (isNew ? [] : [node]));
-    setPreview(session, preview?.after ?? null, [...new Set(reused)]);
+    setPreview(session, preview?.after ?? null, unique(reused ?? []));
     return () => setPreview(session, null);
   }, [session, preview]);
 
@@ -307,7 +309,6 @@ function useQuickAddActions(open: (text: string | null) => void): void {
         shortcuts: ["/"],
         browserShortcuts: ["two letters"],
         keywords: ["quick line", "write", "sketch", "text"],
-        disabledReason: alwaysEnabled,
         run: () => latest.current(null),
       },
       {

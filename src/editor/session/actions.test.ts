@@ -6,7 +6,7 @@ import type { SessionState } from "./session.ts";
 test("the load limit action is disabled, with a reason, unless the report has a positive limit", () => {
   const { session, state } = openSession(designWith("a"));
   const loadLimitAction = sessionActions(session).find(({ id }) => id === "load-limit");
-  const reasonFor = (report: unknown) => loadLimitAction?.disabledReason({ ...state(), report } as SessionState);
+  const reasonFor = (report: unknown) => loadLimitAction?.disabledReason?.({ ...state(), report } as SessionState);
   expect(reasonFor(null)).toBe("The design hasn't been analyzed yet.");
   expect(reasonFor({ verdict: {}, loadLimit: null })).toBe("Max throughput is unlimited.");
   expect(reasonFor({ verdict: {}, loadLimit: { load: 1.8 } })).toBeNull();

@@ -20,7 +20,7 @@ export interface Action {
   readonly hint?: string;
   readonly group: ActionGroup;
   /** Shortcuts such as "Ctrl+Z". Ctrl means Command on macOS. The UI shows the first shortcut. */
-  readonly shortcuts: readonly string[];
+  readonly shortcuts?: readonly string[];
   /**
    * Shortcuts that are shown but not bound, because the browser (copy and paste) or the focused canvas handles them.
    */
@@ -34,23 +34,29 @@ export interface Action {
    */
   readonly isIrreversible?: boolean;
   /** Returns a sentence that explains why the action is disabled, or null if it's enabled. */
-  readonly disabledReason: (state: SessionState) => string | null;
+  readonly disabledReason?: (state: SessionState) => string | null;
   /** If present, the action is a toggle, and this function returns its state. */
   readonly isOn?: () => boolean;
   readonly run: () => void;
 }
 
+/** An action with its defaults: no shortcuts, and always enabled. */
+export type RegisteredAction = Action & Required<Pick<Action, "shortcuts" | "disabledReason">>;
+
 export interface ActionRegistry {
-  readonly store: StoreApi<{ readonly actions: readonly Action[] }>;
+  readonly store: StoreApi<{ readonly actions: readonly RegisteredAction[] }>;
   /** Adds actions and returns a function that removes them. Throws if an ID is already registered. */
   register(actions: readonly Action[]): () => void;
 }
 
 export function createActionRegistry(): ActionRegistry {
-  const store = createStore<{ readonly actions: readonly Action[] }>(() => ({ actions: [] }));
+  const store = createStore<{ readonly actions: readonly RegisteredAction[] }>(() => ({ actions: [] }));
   return {
     store,
-    register(added) {
+    register(definitions) {
+      const added = definitions.map(
+        (action): RegisteredAction => ({ shortcuts: [], disabledReason: () => null, ...action }),
+      );
       const { actions } = store.getState();
       const ids = new Set(actions.map((action) => action.id));
       for (const { id } of added) if (ids.has(id)) throw new Error(`Duplicate action ID "${id}"`);
@@ -133,7 +139,6 @@ export function sessionActions(session: Session): readonly Action[] {
       group: "edit",
       shortcuts: ["Escape"],
       isLowPriority: true,
-      disabledReason: alwaysEnabled,
       run: () => {
         session.select([], []);
         session.setTool("select");
@@ -153,7 +158,6 @@ export function sessionActions(session: Session): readonly Action[] {
       id: "infer-traffic",
       name: "Infer traffic",
       group: "design",
-      shortcuts: [],
       keywords: ["guess", "assumptions", "reads", "writes"],
       disabledReason: (state) =>
         requireEditable(state) ??
@@ -167,7 +171,6 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Select tool",
       group: "tools",
       shortcuts: ["V", "1"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool("select"),
     },
     {
@@ -176,7 +179,6 @@ export function sessionActions(session: Session): readonly Action[] {
       group: "tools",
       shortcuts: ["H"],
       keywords: ["pan", "move the view"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool("pan"),
     },
     {
@@ -203,14 +205,12 @@ export function sessionActions(session: Session): readonly Action[] {
       group: "tools",
       shortcuts: ["K"],
       keywords: ["point", "present"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool("laser"),
     },
     {
       id: "load-declared",
       name: "Reset to peak load",
       group: "design",
-      shortcuts: [],
       keywords: ["reset", "dial", "slider"],
       disabledReason: ({ load }) => (load === 1 ? "Already at peak load." : null),
       run: () => session.setLoad(1),
@@ -219,7 +219,6 @@ export function sessionActions(session: Session): readonly Action[] {
       id: "load-limit",
       name: "Set load to max throughput",
       group: "design",
-      shortcuts: [],
       keywords: ["maximum", "limit", "dial", "slider", "breaks"],
       disabledReason: (state) => requireAnalysis(state) ?? loadLimitDisabledReason(state.report),
       run: () => {
@@ -233,8 +232,6 @@ export function sessionActions(session: Session): readonly Action[] {
         id: `pane-${id}`,
         name: `Show ${title.toLowerCase()}`,
         group: "panes",
-        shortcuts: [],
-        disabledReason: alwaysEnabled,
         run: () => session.showPage(page),
       }),
     ),

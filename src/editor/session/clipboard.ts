@@ -1,11 +1,11 @@
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { tableNames } from "#src/core/design/change.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Position } from "#src/core/design/document.ts";
+import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
 import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";

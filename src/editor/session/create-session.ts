@@ -5,6 +5,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { sameMembers } from "#src/core/util/collections.ts";
+import { addListener } from "#src/core/util/listeners.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { createAnalysisController } from "./analysis-controller.ts";
@@ -221,10 +222,7 @@ export function createSession(options: SessionOptions): Session {
     enableCollaboration: edits.enableCollaboration,
     setFollowerEditable: (message, canEdit) =>
       setState({ saveState: canEdit ? { state: "lent", message } : followerSaveState(message) }),
-    onChange(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    onChange: (listener) => addListener(listeners, listener),
     select,
     setTool: (tool) => setState({ tool }),
     setLoad(load) {

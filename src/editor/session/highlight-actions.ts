@@ -21,7 +21,6 @@ export function highlightActions(session: Session): readonly Action[] {
     id: `highlight-${color ?? "none"}`,
     name: color === null ? "Remove highlight" : `Highlight in ${color}`,
     group: "edit",
-    shortcuts: [],
     keywords: ["color", "mark", "marker"],
     disabledReason: (state) => {
       if (state.selectedNodes.size === 0) return "Nothing is selected.";

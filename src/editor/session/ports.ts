@@ -35,6 +35,8 @@ export interface DesignSummary {
   readonly trashedAtMs: number | null;
 }
 
+export type StorageResult<Value> = Result<Value, StorageError>;
+
 export type StorageError =
   | { readonly code: "not-found"; readonly message: string }
   | { readonly code: "conflict"; readonly message: string; readonly storedRevision: number }
@@ -106,7 +108,7 @@ export interface BackupImport {
 
 /** Stores one record per design. Each save is one transaction and resolves only after the browser commits it. */
 export interface DesignStorage {
-  list(): Promise<Result<readonly DesignSummary[], StorageError>>;
+  list(): Promise<StorageResult<readonly DesignSummary[]>>;
   /**
    * Calls the listener with the list immediately and after every change in any tab. Returns an unsubscribe function.
    */
@@ -115,15 +117,15 @@ export interface DesignStorage {
    * Creates a new record, and never overwrites an existing record.
    * @param temporaryId the ID that the design had while it couldn't be saved
    */
-  create(design: Design, temporaryId?: string): Promise<Result<DesignSummary, StorageError>>;
-  load(id: string): Promise<Result<LoadedDesign, StorageError>>;
+  create(design: Design, temporaryId?: string): Promise<StorageResult<DesignSummary>>;
+  load(id: string): Promise<StorageResult<LoadedDesign>>;
   /** Saves only if the stored revision equals `expectedRevision` (compare-and-set). */
   save(
     id: string,
     design: Design,
     expectedRevision: number,
     extras?: SaveExtras,
-  ): Promise<Result<DesignSummary, StorageError>>;
+  ): Promise<StorageResult<DesignSummary>>;
   /**
    * Saves before the page unloads. The write starts synchronously, so it completes even if the page closes. The caller
    * must hold the writer lock, and `revision` must be the next unused revision.
@@ -133,33 +135,33 @@ export interface DesignStorage {
     design: Design,
     revision: number,
     extras?: SaveExtras,
-  ): Promise<Result<DesignSummary, StorageError>>;
+  ): Promise<StorageResult<DesignSummary>>;
   /**
    * Synchronously records the edits of a page that unloads without saving, or of a design that has no record yet
    * (revision 1). The next load recovers them. Returns false if they couldn't be recorded.
    */
   writeRecoveryNote(id: string, design: Design, revision: number, extras?: SaveExtras): boolean;
   /** Returns the editing state that was saved with the current revision, or null if there is none. */
-  loadEditingState(id: string): Promise<Result<string | null, StorageError>>;
+  loadEditingState(id: string): Promise<StorageResult<string | null>>;
   /**
    * Renames a design. To avoid one version per keystroke, pass the previous rename's revision as `since`, which removes
    * it from the history.
    */
-  rename(id: string, name: string, since?: number): Promise<Result<DesignSummary, StorageError>>;
-  duplicate(id: string): Promise<Result<DesignSummary, StorageError>>;
-  trash(id: string): Promise<Result<DesignSummary, StorageError>>;
-  restore(id: string): Promise<Result<DesignSummary, StorageError>>;
+  rename(id: string, name: string, since?: number): Promise<StorageResult<DesignSummary>>;
+  duplicate(id: string): Promise<StorageResult<DesignSummary>>;
+  trash(id: string): Promise<StorageResult<DesignSummary>>;
+  restore(id: string): Promise<StorageResult<DesignSummary>>;
   /**
    * Imports a design and its versions from a backup without overwriting anything. If a version history already has the
    * backed-up content, a copy is added only if `addsCopy` is true.
    */
-  importFromBackup(design: ReadableDesign, addsCopy?: boolean): Promise<Result<BackupImport, StorageError>>;
+  importFromBackup(design: ReadableDesign, addsCopy?: boolean): Promise<StorageResult<BackupImport>>;
   /** Permanently deletes a design. The design must be in the trash. */
-  remove(id: string): Promise<Result<null, StorageError>>;
-  snapshots(id: string): Promise<Result<readonly SavedVersion[], StorageError>>;
+  remove(id: string): Promise<StorageResult<null>>;
+  snapshots(id: string): Promise<StorageResult<readonly SavedVersion[]>>;
   /** Passing null removes the name, which makes the version eligible for pruning. */
-  nameSnapshot(id: string, revision: number, name: string | null): Promise<Result<null, StorageError>>;
-  loadSnapshot(id: string, revision: number): Promise<Result<Design, StorageError>>;
+  nameSnapshot(id: string, revision: number, name: string | null): Promise<StorageResult<null>>;
+  loadSnapshot(id: string, revision: number): Promise<StorageResult<Design>>;
 }
 
 /** Allows one writer per design across all tabs. */

@@ -14,7 +14,7 @@ describe("a follower session", () => {
     session.duplicateSelection();
     expect([...state().design.nodes.keys()]).toEqual(["a"]);
     expect(state().notice?.text).toBe("This is a recording.");
-    const enabledActions = sessionActions(session).filter(({ disabledReason }) => disabledReason(state()) === null);
+    const enabledActions = sessionActions(session).filter(({ disabledReason }) => !disabledReason?.(state()));
     expect(enabledActions.map(({ id }) => id)).not.toContain("delete");
   });
 

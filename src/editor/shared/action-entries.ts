@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import type { MenuEntry } from "../widgets/menu.tsx";
@@ -14,15 +15,15 @@ export function actionEntries(
 ): readonly MenuEntry[] {
   const entries = ids.flatMap((id, index): MenuEntry[] => {
     if (id === "-") return [{ kind: "separator", id: `separator-${index}` }];
-    const action = actions.find((candidate) => candidate.id === id);
+    const action = findById(actions, id);
     if (action === undefined) return [];
-    const disabledReason = action.disabledReason(state) ?? undefined;
+    const disabledReason = action.disabledReason?.(state) ?? undefined;
     if (disabledReason !== undefined && hideIfDisabled(id)) return [];
     return [
       {
         id,
         label: action.name,
-        shortcut: action.shortcuts[0] ?? action.browserShortcuts?.[0],
+        shortcut: action.shortcuts?.[0] ?? action.browserShortcuts?.[0],
         danger: id === "delete",
         ...(action.isOn && { checked: action.isOn() }),
         disabledReason,

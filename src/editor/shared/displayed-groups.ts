@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { focusSlice } from "./active-focus.ts";
@@ -16,9 +17,7 @@ export function displayedDesign(session: Session): Design {
 /** Calls the listener if `displayedDesign` changes without an edit. Returns a function that unsubscribes. */
 export function onDisplayChange(session: Session, listener: () => void): () => void {
   const stops = [unsavedGroupsSlice, focusSlice].map((slice) => uiStore(session).subscribe<unknown>(slice, listener));
-  return () => {
-    for (const stop of stops) stop();
-  };
+  return () => callAll(stops);
 }
 
 export function displayedGroups(session: Session): CollapsedView {

@@ -1,5 +1,6 @@
 import type { ComponentType } from "react";
 import { icons } from "#library/icons.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { iconFromSvg } from "./kind-icon.tsx";
 
 const readmes = import.meta.glob<string>("../../../component-library/*/README.md", {
@@ -7,8 +8,8 @@ const readmes = import.meta.glob<string>("../../../component-library/*/README.md
   import: "default",
 });
 
-export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: number }>> = new Map(
-  [...icons].map(([kindId, svg]) => [kindId, iconFromSvg(svg)]),
+export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: number }>> = mapValues(icons, (svg) =>
+  iconFromSvg(svg),
 );
 
 /** Loads a component type's README as Markdown. Returns null if the type doesn't exist. */

@@ -2,8 +2,9 @@ import { useEffect } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import type { Action } from "#src/editor/session/actions.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 /** Sizes in CSS pixels. */
@@ -48,23 +49,19 @@ function defaultLayout(): PaneLayout {
 /** Returns the stored layout, in which the analysis pane is as the user last left it by choice. */
 export function loadLayout(): PaneLayout {
   const defaults = defaultLayout();
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(key) ?? "null");
-    if (typeof stored !== "object" || stored === null) return defaults;
-    const fields = new Map<string, unknown>(Object.entries(stored));
-    const size = (name: string, { min, max }: Bounds, fallback: number) => {
-      const value = fields.get(name);
-      return typeof value === "number" && value >= min && value <= max ? value : fallback;
-    };
-    return {
-      right: size("right", rightPaneBounds, defaults.right),
-      low: size("low", bottomPaneBounds, defaults.low),
-      isLeftFolded: fields.get("isLeftFolded") === true,
-      isRightFolded: fields.get("isRightFolded") !== false,
-    };
-  } catch {
-    return defaults;
-  }
+  const stored = parseJsonOrNull(readStoredText(key));
+  if (typeof stored !== "object" || stored === null) return defaults;
+  const fields = new Map<string, unknown>(Object.entries(stored));
+  const size = (name: string, { min, max }: Bounds, fallback: number) => {
+    const value = fields.get(name);
+    return typeof value === "number" && value >= min && value <= max ? value : fallback;
+  };
+  return {
+    right: size("right", rightPaneBounds, defaults.right),
+    low: size("low", bottomPaneBounds, defaults.low),
+    isLeftFolded: fields.get("isLeftFolded") === true,
+    isRightFolded: fields.get("isRightFolded") !== false,
+  };
 }
 
 let store: StoreApi<PaneLayout> | null = null;
@@ -132,9 +129,7 @@ export function paneToggleAction(
     id,
     name,
     group: "panes",
-    shortcuts: [],
     keywords: ["show", "hide", "fold", "sidebar"],
-    disabledReason: alwaysEnabled,
     isOn: () => isOn,
     run: () => setShown(!isOn),
   };

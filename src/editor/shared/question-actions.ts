@@ -2,8 +2,9 @@ import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { findById, maxBy } from "#src/core/util/collections.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { questionOf, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { type Action, requireAnalysis } from "../session/actions.ts";
@@ -14,7 +15,7 @@ import { planSettingsSlice, scalingBlockerSlice } from "../ui-store/scaling-slic
 import { uiStore } from "../ui-store/ui-store.ts";
 import { useRegisteredActions, useSession, useSessionCommands } from "../ui-store/use-session.ts";
 
-const kindOf = (design: Design, id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
+const kindOf = (design: Design, id: string) => kindOfNode(design, catalog, id);
 
 /** Returns the one selected component, zone, or region, unless it's a client. */
 function selectedTarget({ design, selectedNodes }: SessionState): string | undefined {
@@ -24,7 +25,7 @@ function selectedTarget({ design, selectedNodes }: SessionState): string | undef
 
 /** A component with one instance loses that instance, so that a standby can take over or be offered as a fix. */
 export function outageOf({ design, report }: SessionState, target: string): ScenarioEffect {
-  const { instances, units = 1, availabilityFrom } = report?.nodes.find(({ id }) => id === target) ?? {};
+  const { instances, units = 1, availabilityFrom } = findById(report?.nodes, target) ?? {};
   const isSingle =
     instances === 1 &&
     units === 1 &&

@@ -1,11 +1,12 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { Template } from "#src/io/templates/templates.ts";
 
 export async function loadTemplateDesign(template: Template): Promise<Design | null> {
   const read = readDesignFile(await template.load(), kindDirectory);
-  return read.ok ? read.value : null;
+  return valueOrNull(read);
 }
 
 const templatesByDesign = new WeakMap<Design, Template>();

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { addListener, callAll } from "#src/core/util/listeners.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { applyTheme, type ThemeChoice } from "../widgets/theme.ts";
 import { useMedia } from "../widgets/use-media.ts";
@@ -22,7 +23,7 @@ export function chooseTheme(choice: ThemeChoice): void {
   current = choice;
   writeStoredText(key, choice === "system" ? null : choice);
   applyTheme(choice);
-  for (const listener of listeners) listener();
+  callAll(listeners);
 }
 
 /** The theme commands of the home page's and the editor's command palettes. */
@@ -34,8 +35,7 @@ export const themeCommands = (["system", "light", "dark"] as const).map((choice)
 }));
 
 function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  return addListener(listeners, listener);
 }
 
 export function useThemeChoice(): ThemeChoice {

@@ -2,6 +2,7 @@ import { BookOpen } from "lucide-react";
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { findById } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
@@ -42,7 +43,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
   const guide = useGuideIndex();
   const synonyms = useSynonyms();
   const sources = useMemo(() => {
-    const run = (id: string) => actions.find((action) => action.id === id)?.run();
+    const run = (id: string) => findById(actions, id)?.run();
     const caller = selectedCaller(state);
     const afterSuffix = (kind: string) =>
       caller !== null && isCallable(kind) ? ` after ${caller.name ?? caller.id}` : "";
@@ -127,8 +128,8 @@ function commandOf(action: Action, state: SessionState) {
     label: action.name,
     keywords: action.keywords ?? [],
     hint: action.isOn === undefined ? action.hint : action.isOn() ? "on" : "off",
-    shortcut: action.shortcuts[0] ?? action.browserShortcuts?.[0],
-    disabledReason: action.disabledReason(state) ?? undefined,
+    shortcut: action.shortcuts?.[0] ?? action.browserShortcuts?.[0],
+    disabledReason: action.disabledReason?.(state) ?? undefined,
     onRun: action.run,
   };
 }

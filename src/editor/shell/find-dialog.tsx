@@ -1,5 +1,6 @@
 import { useCallback, useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
@@ -27,7 +28,7 @@ function OpenFindDialog({ design, onClose }: { readonly design: Design; readonly
         id,
         onRun: () => {
           session.select(isEdge ? [] : [id], isEdge ? [id] : []);
-          actions.find((action) => action.id === "fit-selection")?.run();
+          findById(actions, "fit-selection")?.run();
         },
       })),
     [design, actions, session],

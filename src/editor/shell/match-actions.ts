@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import type { PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import {
   cachedSearchPhrase,
@@ -95,5 +96,5 @@ function indexAction(action: PaletteCommand, { formerLabels, terms }: SynonymTab
  */
 function longestMention({ label, terms }: IndexedAction, query: SearchPhrase): number {
   const mentioned = [label, ...terms].filter((phrase) => containsPhrase(query, phrase));
-  return Math.max(0, ...mentioned.map(({ words }) => words.join("").length));
+  return maxOf(mentioned, ({ words }) => words.join("").length, 0);
 }

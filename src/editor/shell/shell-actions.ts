@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { type OwnerFit, serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { paneToggleAction } from "#src/editor/shared/pane-layout.ts";
 import { showDesignSettings, showSettings } from "#src/editor/shared/show-settings.ts";
@@ -28,7 +28,6 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "help",
         shortcuts: ["Ctrl+K", "Ctrl+/"],
         keywords: ["search", "run", "command"],
-        disabledReason: alwaysEnabled,
         run: () => showDialog("search"),
       },
       {
@@ -46,15 +45,12 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         name: "Keyboard shortcuts",
         group: "help",
         shortcuts: ["?"],
-        disabledReason: alwaysEnabled,
         run: () => showDialog("help"),
       },
       {
         id: "manual",
         name: "Manual",
         group: "help",
-        shortcuts: [],
-        disabledReason: alwaysEnabled,
         run: () => void window.open("#/manual", "_blank", "noreferrer"),
       },
       ...(showPane === null ? [] : [paneToggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane)]),
@@ -62,26 +58,20 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         id: "pane-journeys",
         name: "Show design settings",
         group: "panes",
-        shortcuts: [],
-        disabledReason: alwaysEnabled,
         run: () => showDesignSettings(session),
       },
       {
         id: "show-entities",
         name: "Show entities",
         group: "panes",
-        shortcuts: [],
         keywords: ["table", "key", "fields"],
-        disabledReason: alwaysEnabled,
         run: () => showRecords(session, "entities", storeFit),
       },
       {
         id: "show-endpoints",
         name: "Show API endpoints",
         group: "panes",
-        shortcuts: [],
         keywords: ["REST", "route", "RPC"],
-        disabledReason: alwaysEnabled,
         run: () => showRecords(session, "endpoints", serverFit),
       },
       {
@@ -90,7 +80,6 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "panes",
         shortcuts: ["F6"],
         keywords: ["focus", "palette", "canvas", "dial", "pane"],
-        disabledReason: alwaysEnabled,
         run: () => focusNextRegion(1),
       },
       {
@@ -99,7 +88,6 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "panes",
         shortcuts: ["Shift+F6"],
         keywords: ["focus"],
-        disabledReason: alwaysEnabled,
         run: () => focusNextRegion(-1),
       },
       {
@@ -108,7 +96,6 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "view",
         shortcuts: ["Alt+Shift+D"],
         keywords: ["theme", "night"],
-        disabledReason: alwaysEnabled,
         run: () => {
           const isDark = getComputedStyle(document.documentElement).colorScheme === "dark";
           chooseTheme(isDark ? "light" : "dark");
@@ -119,8 +106,6 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
           id,
           name: label,
           group: "view",
-          shortcuts: [],
-          disabledReason: alwaysEnabled,
           run: onRun,
         }),
       ),

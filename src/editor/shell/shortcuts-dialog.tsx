@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useActions } from "#src/editor/ui-store/use-session.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
@@ -11,7 +12,7 @@ interface ShortcutsDialogProps {
   readonly onClose: () => void;
 }
 
-function keysOf({ shortcuts, browserShortcuts = [] }: Action): readonly string[] {
+function keysOf({ shortcuts = [], browserShortcuts = [] }: Action): readonly string[] {
   return [...shortcuts, ...browserShortcuts];
 }
 
@@ -23,7 +24,7 @@ export function ShortcutsDialog({ open, onClose }: ShortcutsDialogProps) {
 function OpenShortcutsDialog({ onClose }: Pick<ShortcutsDialogProps, "onClose">) {
   const all = useActions();
   const actions = all.filter((action) => keysOf(action).length > 0);
-  const gestures = gesturesOf(all.find(({ id }) => id === "wheel")?.isOn?.() ?? false);
+  const gestures = gesturesOf(findById(all, "wheel")?.isOn?.() ?? false);
   return (
     <Dialog
       open

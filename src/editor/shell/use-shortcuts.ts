@@ -1,5 +1,5 @@
 import { useLayoutEffect } from "react";
-import type { Action } from "#src/editor/session/actions.ts";
+import type { RegisteredAction } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -50,10 +50,10 @@ export function useShortcuts(): void {
 
 /** Finds the action for a key press. If several actions share the shortcut, prefers an enabled one. */
 function findAction(
-  actions: readonly Action[],
+  actions: readonly RegisteredAction[],
   press: Keystroke,
   state: SessionState,
-): { readonly action: Action; readonly shortcut: string } | null {
+): { readonly action: RegisteredAction; readonly shortcut: string } | null {
   const shortcut = matchShortcut(
     press,
     actions.flatMap(({ shortcuts }) => shortcuts),

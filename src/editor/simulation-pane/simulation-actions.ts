@@ -60,7 +60,7 @@ function failureAction(
   apply: (failure: InjectedFailure) => void,
   forMs?: number,
 ): Action {
-  const { id, name, shortcuts } = command;
+  const { id, name, shortcuts = [] } = command;
   return {
     id,
     name,

@@ -1,8 +1,8 @@
-import type { Result } from "#src/core/util/result.ts";
 import { fail } from "#src/core/util/result.ts";
-import type { StorageError } from "#src/editor/session/ports.ts";
+import type { StorageResult } from "#src/editor/session/ports.ts";
 import { databaseVersion, PlimsollDatabase } from "./database.ts";
 import { isConnectionError, newerDatabaseError, toStorageError } from "./storage-errors.ts";
+import { delay, withTimeout } from "./timers.ts";
 
 /** The state of the database connection, as shown in the UI. */
 export type ConnectionStatus =
@@ -23,12 +23,12 @@ export interface ConnectionOptions {
   readonly onDataLoss?: () => void;
 }
 
-type DatabaseOperation<Value> = (database: PlimsollDatabase) => Promise<Result<Value, StorageError>>;
+type DatabaseOperation<Value> = (database: PlimsollDatabase) => Promise<StorageResult<Value>>;
 
 export interface Connection {
-  read<Value>(operation: DatabaseOperation<Value>): Promise<Result<Value, StorageError>>;
+  read<Value>(operation: DatabaseOperation<Value>): Promise<StorageResult<Value>>;
   /** Fails if a newer app version has upgraded the database. */
-  write<Value>(operation: DatabaseOperation<Value>): Promise<Result<Value, StorageError>>;
+  write<Value>(operation: DatabaseOperation<Value>): Promise<StorageResult<Value>>;
   /** Returns the database synchronously if it's open for writing, or null otherwise. */
   writable(): PlimsollDatabase | null;
   close(): void;
@@ -59,7 +59,7 @@ export function openConnection(options: ConnectionOptions): Connection {
     newDatabase.on("versionchange", (event) => {
       const isUpgrade = event.newVersion !== null;
       if (isUpgrade) isSuperseded = true;
-      const gracePeriod = new Promise<void>((resolve) => setTimeout(resolve, isUpgrade ? 1000 : 0));
+      const gracePeriod = delay(isUpgrade ? 1000 : 0);
       void Promise.race([isUpgrade ? flushQuietly() : gracePeriod, gracePeriod]).finally(() => {
         drop(newDatabase);
         if (isUpgrade) options.onStatus({ state: "newer-version" });
@@ -75,7 +75,9 @@ export function openConnection(options: ConnectionOptions): Connection {
       if (!isIntentional) options.onDataLoss?.();
     });
     try {
-      await withOpenTimeout(newDatabase.open());
+      await withTimeout(openTimeoutMs, newDatabase.open(), () => {
+        throw new Error("the database didn't open within 10 seconds");
+      });
     } catch (error) {
       drop(newDatabase);
       throw error;
@@ -99,10 +101,7 @@ export function openConnection(options: ConnectionOptions): Connection {
     return opening;
   }
 
-  async function run<Value>(
-    operation: DatabaseOperation<Value>,
-    isWrite: boolean,
-  ): Promise<Result<Value, StorageError>> {
+  async function run<Value>(operation: DatabaseOperation<Value>, isWrite: boolean): Promise<StorageResult<Value>> {
     for (let attempt = 0; ; attempt += 1) {
       let current: PlimsollDatabase | null = null;
       try {
@@ -118,7 +117,7 @@ export function openConnection(options: ConnectionOptions): Connection {
           return fail(problem);
         }
         if (current !== null) drop(current);
-        await new Promise<void>((resolve) => setTimeout(resolve, delayMs));
+        await delay(delayMs);
       }
     }
   }
@@ -131,17 +130,4 @@ export function openConnection(options: ConnectionOptions): Connection {
       if (database !== null) drop(database);
     },
   };
-}
-
-/** Adds a timeout, because some browsers never complete the first open request after a crash. */
-async function withOpenTimeout(opened: PromiseLike<unknown>): Promise<void> {
-  let timer: ReturnType<typeof setTimeout> | null = null;
-  const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error("the database didn't open within 10 seconds")), openTimeoutMs);
-  });
-  try {
-    await Promise.race([opened, timeout]);
-  } finally {
-    if (timer !== null) clearTimeout(timer);
-  }
 }

@@ -4,8 +4,8 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import type { DesignSummary, StorageError } from "#src/editor/session/ports.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { DesignSummary, StorageResult } from "#src/editor/session/ports.ts";
 import {
   type DesignRecord,
   type EditingRecord,
@@ -75,7 +75,7 @@ export function createDesignRecord(
 }
 
 /** Parses a record and verifies its version and checksum. The design has image references instead of image data. */
-export function parseDesignRecord(record: DesignRecord, kinds: KindDirectory): Result<Design, StorageError> {
+export function parseDesignRecord(record: DesignRecord, kinds: KindDirectory): StorageResult<Design> {
   if (record.recordVersion > recordVersion) return fail(newerRecordError);
   const text = typeof record.text === "string" ? record.text : "";
   const design = readStoredDesign(text, kinds);
@@ -126,7 +126,7 @@ export function snapshotOf(record: DesignRecord): SnapshotRecord {
 export async function verifyWrite(
   database: PlimsollDatabase,
   written: DesignRecord,
-): Promise<Result<DesignRecord, StorageError>> {
+): Promise<StorageResult<DesignRecord>> {
   const stored = await database.designs.get(written.id);
   if (stored === undefined) return fail(unavailableError("the design was missing after it was saved"));
   if (stored.revision === written.revision && checksum(stored.text) !== written.checksum) {
@@ -135,10 +135,7 @@ export async function verifyWrite(
   return succeed(written);
 }
 
-export async function getTrashedRecord(
-  database: PlimsollDatabase,
-  id: string,
-): Promise<Result<DesignRecord, StorageError>> {
+export async function getTrashedRecord(database: PlimsollDatabase, id: string): Promise<StorageResult<DesignRecord>> {
   const stored = await database.designs.get(id);
   if (stored === undefined) return fail(notFoundError(id));
   return stored.trashedAtMs === null

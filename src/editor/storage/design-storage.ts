@@ -1,19 +1,18 @@
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { checksum } from "#src/core/util/checksum.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import type { Clock, DesignSummary, SaveExtras, StorageError } from "#src/editor/session/ports.ts";
+import { idsOf } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { Clock, DesignSummary, SaveExtras, StorageResult } from "#src/editor/session/ports.ts";
 import type { Connection } from "./connection.ts";
 import { type DesignRecord, type PlimsollDatabase, recordVersion } from "./database.ts";
 import type { DesignDatabase } from "./design-database.ts";
 import {
   createDesignRecord,
-  designMetadata,
   getTrashedRecord,
   listReadableRecords,
   parseDesignRecord,
-  serializeForStorage,
   snapshotOf,
   summaryOf,
   verifyWrite,
@@ -67,8 +66,6 @@ export interface DesignStorageOptions {
   readonly onFirstSave: () => void;
 }
 
-type StorageResult<Value> = Result<Value, StorageError>;
-
 /** Saves that take longer than this are read back and verified. */
 const slowSaveMs = 100;
 
@@ -86,7 +83,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   if (options.channel !== null) options.channel.onmessage = () => notifyListeners();
 
   function notifyListeners(): void {
-    for (const listener of listeners) listener();
+    callAll(listeners);
   }
 
   function broadcastChange(): void {
@@ -105,7 +102,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     const summaries = readResult.value.map(summaryOf).sort((left, right) => right.savedAtMs - left.savedAtMs);
     if (!hasCheckedForMissing) {
       hasCheckedForMissing = true;
-      const stored = new Set(summaries.map((summary) => summary.id));
+      const stored = new Set(idsOf(summaries));
       const missingDesigns = readNameIndex(options.names).filter((row) => !stored.has(row.id));
       if (missingDesigns.length > 0) options.onMissingDesigns(missingDesigns);
       writeNameIndex(options.names, summaries);
@@ -155,9 +152,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     expectedRevision: number,
     extras?: SaveExtras,
   ): Promise<StorageResult<DesignSummary>> {
-    const text = serializeForStorage(design);
     const imageData = collectImages(design, extras);
-    const textChecksum = checksum(text);
+    const unstored = createDesignRecord(id, design, expectedRevision + 1, 0, 0, null);
     const startedMs = clock.nowMs();
     const editing = createEditingRecord(id, expectedRevision + 1, extras);
     const outcome = await write(async (database, hasSpace) => {
@@ -167,21 +163,16 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
         if (stored.recordVersion > recordVersion) return fail(newerRecordError);
         // If the next revision already has this text, an earlier attempt at this save committed before the connection
         // dropped.
-        if (stored.revision === expectedRevision + 1 && stored.checksum === textChecksum && stored.text === text) {
+        if (
+          stored.revision === expectedRevision + 1 &&
+          stored.checksum === unstored.checksum &&
+          stored.text === unstored.text
+        ) {
           return succeed(stored);
         }
         if (stored.revision !== expectedRevision) return fail(conflictError(stored.revision));
-        const record: DesignRecord = {
-          ...designMetadata(design),
-          id,
-          revision: expectedRevision + 1,
-          recordVersion,
-          text,
-          checksum: textChecksum,
-          savedAtMs: startedMs,
-          createdAtMs: stored.createdAtMs,
-          trashedAtMs: stored.trashedAtMs,
-        };
+        const { createdAtMs, trashedAtMs } = stored;
+        const record = { ...unstored, savedAtMs: startedMs, createdAtMs, trashedAtMs };
         await putEditingRecord(database, id, hasSpace ? editing : null);
         await putImages(database, id, imageData);
         await database.designs.put(record);

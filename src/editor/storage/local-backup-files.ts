@@ -1,5 +1,6 @@
 import { readBackupImages } from "./local-backup-images.ts";
 import { type BackupSlot, decodeSlot, isLocalBackupId, type LocalBackup, newestSlot } from "./local-backup-slot.ts";
+import { delay } from "./timers.ts";
 
 /** If the backup file format changes, use a new folder, so that older app versions can't corrupt the new files. */
 const folderName = "design-copies-1";
@@ -37,7 +38,7 @@ async function openOpfsRoot(): Promise<FileSystemDirectoryHandle | null> {
       return (await storage?.getDirectory?.()) ?? null;
     } catch (error) {
       if (!hasErrorName(error, ["UnknownError"])) throw error;
-      await new Promise<void>((resolve) => setTimeout(resolve, delayMs));
+      await delay(delayMs);
     }
   }
   return storage.getDirectory().catch((error: unknown) => {

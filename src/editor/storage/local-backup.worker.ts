@@ -2,6 +2,7 @@ import { openLocalBackupFolder, slotFiles } from "./local-backup-files.ts";
 import { removeBackupImages, writeBackupImages } from "./local-backup-images.ts";
 import { type LocalBackupOutcome, type LocalBackupResponse, parseLocalBackupRequest } from "./local-backup-messages.ts";
 import type { LocalBackup } from "./local-backup-slot.ts";
+import { delay } from "./timers.ts";
 import { type SyncFile, writeAll, writeLocalBackup } from "./write-local-backup.ts";
 
 type OpenFile = SyncFile & { close(): void };
@@ -63,7 +64,7 @@ async function openWithRetry(handle: SyncHandle): Promise<OpenFile> {
     } catch (error) {
       const delayMs = retryDelaysMs[attempt];
       if (delayMs === undefined) throw error;
-      await new Promise<void>((resolve) => setTimeout(resolve, delayMs));
+      await delay(delayMs);
     }
   }
 }

@@ -8,6 +8,7 @@ import {
   parseLocalBackupResponse,
 } from "./local-backup-messages.ts";
 import { isLocalBackupId, type LocalBackup } from "./local-backup-slot.ts";
+import { withTimeout } from "./timers.ts";
 
 /** The subset of `Worker` that local backups use. */
 export interface LocalBackupWorker {
@@ -168,19 +169,6 @@ export function createLocalBackups(options: LocalBackupsOptions): LocalBackups {
     ids: () => read(() => options.files.ids(), []),
     removeTombstone: (id) => void options.files.removeTombstone(id).catch(() => {}),
   };
-}
-
-/** Returns the result of `onTimeout` if the promise doesn't settle in time. The underlying work isn't canceled. */
-async function withTimeout<Value>(limitMs: number, operation: Promise<Value>, onTimeout: () => Value): Promise<Value> {
-  let timer: ReturnType<typeof setTimeout> | null = null;
-  const limit = new Promise<Value>((resolve) => {
-    timer = setTimeout(() => resolve(onTimeout()), limitMs);
-  });
-  try {
-    return await Promise.race([operation, limit]);
-  } finally {
-    if (timer !== null) clearTimeout(timer);
-  }
 }
 
 function toLocalBackup(record: DesignRecord, editing: string | null): LocalBackup {

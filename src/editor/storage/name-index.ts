@@ -1,3 +1,5 @@
+import * as v from "valibot";
+
 /** A design's entry in the name index, which is stored outside the database. */
 export interface NameIndexEntry {
   readonly id: string;
@@ -9,6 +11,7 @@ export interface NameIndexEntry {
 /** The subset of `localStorage` that the name index uses. */
 export type TextStore = Pick<Storage, "getItem" | "setItem">;
 
+const entrySchema = v.object({ id: v.string(), name: v.string(), savedAtMs: v.number(), revision: v.number() });
 const key = "plimsoll.designs";
 
 /**
@@ -34,16 +37,5 @@ export function writeNameIndex(store: TextStore | null, designs: readonly NameIn
 }
 
 function isNameIndexEntry(item: unknown): item is NameIndexEntry {
-  return (
-    typeof item === "object" &&
-    item !== null &&
-    "id" in item &&
-    typeof item.id === "string" &&
-    "name" in item &&
-    typeof item.name === "string" &&
-    "savedAtMs" in item &&
-    typeof item.savedAtMs === "number" &&
-    "revision" in item &&
-    typeof item.revision === "number"
-  );
+  return v.is(entrySchema, item);
 }

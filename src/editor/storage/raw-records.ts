@@ -1,3 +1,5 @@
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { databaseName } from "./database-name.ts";
 import { imageRecords } from "./image-records.ts";
 import { listLocalBackupIds, openLocalBackupFolder, readLocalBackup } from "./local-backup-files.ts";
@@ -58,13 +60,8 @@ export async function readUnrestoredBackups(records: readonly RawRecord[]): Prom
 }
 
 function parseDesignName(text: string): string | null {
-  try {
-    const file: unknown = JSON.parse(text);
-    const isNamed = typeof file === "object" && file !== null && "name" in file && typeof file.name === "string";
-    return isNamed ? String(file.name) : null;
-  } catch {
-    return null;
-  }
+  const file = parseJsonOrNull(text);
+  return isPlainRecord(file) && typeof file["name"] === "string" ? file["name"] : null;
 }
 
 export function toRawRecord(store: string, value: unknown): RawRecord {

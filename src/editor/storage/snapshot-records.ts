@@ -1,6 +1,6 @@
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import type { SavedVersion, StorageError } from "#src/editor/session/ports.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { SavedVersion, StorageResult } from "#src/editor/session/ports.ts";
 import type { PlimsollDatabase } from "./database.ts";
 import { readImages } from "./image-records.ts";
 import { findSnapshotsToPrune, type SnapshotLimits, type SnapshotMetadata } from "./snapshot-policy.ts";
@@ -55,7 +55,7 @@ export async function readSnapshot(
   database: PlimsollDatabase,
   id: string,
   revision: number,
-): Promise<Result<{ readonly text: string; readonly images: ImageDataByRef }, StorageError>> {
+): Promise<StorageResult<{ readonly text: string; readonly images: ImageDataByRef }>> {
   const snapshot = await database.snapshots.get([id, revision]);
   if (snapshot === undefined) return fail(notFoundError(`${id}, version ${revision}`));
   return succeed({ text: snapshot.text, images: await readImages(database, id, snapshot.text) });
@@ -92,7 +92,7 @@ export async function nameSnapshot(
   id: string,
   revision: number,
   name: string | null,
-): Promise<Result<null, StorageError>> {
+): Promise<StorageResult<null>> {
   return database.transaction("rw", database.snapshots, database.versionNames, async () => {
     const trimmedName = name?.trim() ?? "";
     if (trimmedName === "") {

@@ -1,12 +1,11 @@
-import type { Result } from "#src/core/util/result.ts";
-import type { DesignSummary, StorageError } from "#src/editor/session/ports.ts";
+import type { DesignSummary, StorageResult } from "#src/editor/session/ports.ts";
 
 /**
  * Calls the listener with the design list immediately and whenever `listeners` are notified. Rapid changes are
  * coalesced.
  */
 export function watchDesigns(
-  list: () => Promise<Result<readonly DesignSummary[], StorageError>>,
+  list: () => Promise<StorageResult<readonly DesignSummary[]>>,
   listeners: Set<() => void>,
   listener: (designs: readonly DesignSummary[]) => void,
 ): () => void {

@@ -1,7 +1,7 @@
 import { resolveImageRefs } from "#src/core/design/file/image-refs.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import type { Result } from "#src/core/util/result.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { DesignDatabase } from "./design-database.ts";
 import { createDesignRecord } from "./design-records.ts";
@@ -97,13 +97,13 @@ export function withLocalBackups({ database, copies, kinds, onRestored }: WithLo
     const design = resolveImageRefs(loaded.value.design, images);
     const isMissingImages = [...collectImages(design).keys()].some((name) => !images.has(name));
     if (backup === null || backup.revision < revision || isMissingImages) void refreshBackup(id, loaded);
-    return { ok: true, value: { ...loaded.value, design } };
+    return succeed({ ...loaded.value, design });
   }
 
   /** Restores a lost design and returns its revision. Returns null if the design was deleted or has no backup. */
   async function restoreAndGetRevision(id: string): Promise<number | null> {
     await restoreMissing();
-    const loaded: Result<{ readonly summary: { readonly revision: number } }, unknown> = await database.load(id);
+    const loaded = await database.load(id);
     return loaded.ok ? loaded.value.summary.revision : null;
   }
 

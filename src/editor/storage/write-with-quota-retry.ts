@@ -1,13 +1,11 @@
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import type { StorageError } from "#src/editor/session/ports.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { StorageResult } from "#src/editor/session/ports.ts";
 import type { Connection } from "./connection.ts";
 import type { PlimsollDatabase } from "./database.ts";
 import { deleteUnreferencedImages } from "./image-records.ts";
 import { lowSpaceSnapshotLimits } from "./snapshot-policy.ts";
 import { pruneSnapshots } from "./snapshot-records.ts";
 import { storageFullError } from "./storage-errors.ts";
-
-type StorageResult<Value> = Result<Value, StorageError>;
 
 /**
  * Runs a write, and frees space and retries if the quota is exceeded: first by deleting undo history, and then by

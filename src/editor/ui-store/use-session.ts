@@ -1,6 +1,7 @@
 import { createContext, useContext, useLayoutEffect } from "react";
 import { useStore } from "zustand";
-import type { Action, ActionRegistry } from "#src/editor/session/actions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { Action, ActionRegistry, RegisteredAction } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 
 /** The open session and the registry of its available actions. */
@@ -27,6 +28,10 @@ export function useSession<Selected>(selector: (state: SessionState) => Selected
   return useStore(useEditor().session.store, selector);
 }
 
+export function useDesign(): Design {
+  return useSession((state) => state.design);
+}
+
 /** True once the first analysis has a report or an error. Preloading waits for it, so that the metrics appear sooner. */
 export function useIsAnalyzed(): boolean {
   return useSession((state) => state.reportRevision >= 0 || state.analysisFailure !== null);
@@ -36,7 +41,7 @@ export function useIsReadOnly(): boolean {
   return useSession((state) => state.saveState.state === "read-only");
 }
 
-export function useActions(): readonly Action[] {
+export function useActions(): readonly RegisteredAction[] {
   return useStore(useEditor().actions.store, (state) => state.actions);
 }
 
@@ -53,7 +58,9 @@ export function useRegisteredActions(actions: readonly Action[]): void {
 }
 
 /** Returns an action and the reason it's disabled, if any. Returns null if the action isn't registered. */
-export function useAction(id: string): { readonly action: Action; readonly disabledReason: string | null } | null {
+export function useAction(
+  id: string,
+): { readonly action: RegisteredAction; readonly disabledReason: string | null } | null {
   const action = useStore(
     useEditor().actions.store,
     ({ actions }) => actions.find((candidate) => candidate.id === id) ?? null,

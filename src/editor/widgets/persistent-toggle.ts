@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { addListener, callAll } from "#src/core/util/listeners.ts";
 import { readStoredText, writeStoredText } from "./stored-text.ts";
 
 /** An on/off preference that's persisted on this device. */
@@ -21,12 +22,9 @@ export function createPersistentToggle(key: string, isOnByDefault: boolean, nonD
     toggle() {
       isChanged = !read();
       writeStoredText(key, isChanged ? nonDefaultValue : null);
-      for (const listener of listeners) listener();
+      callAll(listeners);
     },
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => void listeners.delete(listener);
-    },
+    subscribe: (listener) => addListener(listeners, listener),
   };
 }
 

@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import { classNames } from "./class-names.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import styles from "./table.module.css";
@@ -61,7 +62,7 @@ function HeaderCell<Row>({
 export function Table<Row>({ caption, columns, rows, rowKey, maxRows, selectedKey = null, onSelect }: TableProps<Row>) {
   const [sort, setSort] = useState<Sort | null>(null);
   const sorted = useMemo(() => {
-    const sortValue = columns.find((column) => column.id === sort?.columnId)?.sortValue;
+    const sortValue = findById(columns, sort?.columnId)?.sortValue;
     const all = sort === null || sortValue === undefined ? rows : sortRows(rows, sortValue, sort.direction);
     return all.slice(0, maxRows);
   }, [rows, columns, sort, maxRows]);

@@ -1,5 +1,6 @@
 import { Tabs as Primitive } from "radix-ui";
 import { type ReactNode, useEffect, useRef } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import styles from "./tabs.module.css";
 
 interface Tab<Id> {
@@ -34,7 +35,7 @@ export function Tabs<Id extends string>({ label, tabs, value, onChange, progress
     return () => cancelAnimationFrame(frame);
   }, [value]);
   const choose = (chosen: string) => {
-    const tab = tabs.find(({ id }) => id === chosen);
+    const tab = findById(tabs, chosen);
     if (tab !== undefined) onChange(tab.id);
   };
   return (

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { callAll } from "#src/core/util/listeners.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
 
@@ -19,7 +20,7 @@ const listeners = new Set<() => void>();
 
 function emitChange(): void {
   version += 1;
-  for (const listener of listeners) listener();
+  callAll(listeners);
 }
 
 let stopWatching: (() => void) | null = null;

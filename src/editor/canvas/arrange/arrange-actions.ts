@@ -4,6 +4,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/style-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isLocked } from "#src/core/design/queries.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
@@ -80,10 +81,7 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
         );
         const names = ids.map((id) => design.nodes.get(id)?.name ?? id).join(", ");
         if (session.runOrNotify(`Ungroup ${names}`, removeItems, { ids, children: "lift" }))
-          session.select(
-            children.map(({ id }) => id),
-            [],
-          );
+          session.select(idsOf(children), []);
       },
     },
     ...sides.map(

@@ -3,6 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { groupItems } from "#src/core/design/commands/group-commands.ts";
 import { type CopiedStyle, pasteStyle } from "#src/core/design/commands/style-commands.ts";
+import type { Position } from "#src/core/design/document.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { Action } from "#src/editor/session/actions.ts";
@@ -36,7 +37,7 @@ let orderedOptions = groupOptions;
 /** Registers the group, align, reorder, lock, and copy properties actions, and renders the "Group as" menu. */
 export function ArrangeMenu() {
   const tools = useCanvasTools();
-  const [point, setPoint] = useState<{ readonly x: number; readonly y: number } | null>(null);
+  const [point, setPoint] = useState<Position | null>(null);
   const actions = useMemo(
     () => [
       ...arrangeActions(tools.session, () => {

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { idsOf } from "#src/core/util/collections.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { CanvasPortal } from "../portals.tsx";
 import styles from "./reparent-flash.module.css";
@@ -16,7 +17,7 @@ export function ReparentFlash() {
         const reparented = [...nodes.values()].filter(
           ({ id, parent }) => parent !== undefined && before.nodes.has(id) && before.nodes.get(id)?.parent !== parent,
         );
-        if (reparented.length > 0) setIds(reparented.map(({ id }) => id));
+        if (reparented.length > 0) setIds(idsOf(reparented));
       }),
     [session],
   );

@@ -1,8 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, unique } from "#src/core/util/collections.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import {
   type CanvasComparison,
@@ -15,8 +14,8 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { textLevelOf } from "../detail-levels.ts";
-import { CanvasPortal } from "../portals.tsx";
-import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
+import { boxStyle, CanvasPortal } from "../portals.tsx";
+import { allItemIds, fitToItems, revealItems } from "../reveal-items.ts";
 import styles from "./comparison-layer.module.css";
 import { layoutRemovedItems, type RemovedItem, type RemovedItems } from "./removed-items.ts";
 
@@ -84,7 +83,7 @@ function ComparisonMarkers({ comparison }: { readonly comparison: CanvasComparis
           </div>
         ))}
         {highlightedIds.map((id) => {
-          const box = boxes.get(shownAs.get(id) ?? id) ?? removed.items.find((item) => item.id === id)?.box;
+          const box = boxes.get(shownAs.get(id) ?? id) ?? findById(removed.items, id)?.box;
           return box === undefined ? null : <div key={id} className={styles["pointed"]} style={boxStyle(box)} />;
         })}
       </div>
@@ -125,15 +124,8 @@ function useRevealHighlighted({ earlier }: CanvasComparison): readonly string[] 
       }),
     );
   }, [focusIds, earlier, tools]);
-  useEffect(() => {
-    const box = boundsOfItems(tools, ids);
-    if (box !== null) tools.view.revealOrFit(box);
-  }, [ids, tools]);
+  useEffect(() => revealItems(tools, ids), [ids, tools]);
   return ids;
-}
-
-function boxStyle({ x, y, width, height }: Box) {
-  return { transform: `translate(${x}px, ${y}px)`, width, height };
 }
 
 function RemovedItemGhost({ item: { name, kind, box } }: { readonly item: RemovedItem }) {

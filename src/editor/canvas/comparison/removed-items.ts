@@ -1,7 +1,8 @@
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
 import { overlaps } from "#src/core/design/geometry/box.ts";
 import { type Box, roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import type { CanvasComparison } from "#src/editor/ui-store/canvas-slices.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { findFreePosition } from "../insert/free-position.ts";
@@ -81,7 +82,7 @@ function computeOffsetBelow(
   isRemoved: (id: string) => boolean,
   occupied: readonly Box[],
   sharedCount: number,
-): Offset | null {
+): Position | null {
   const removedBoxes = [...nodeBoxes].flatMap(([id, box]) => (isRemoved(id) ? [box] : []));
   if (removedBoxes.length <= maxInlineRemovals || 2 * sharedCount > removedBoxes.length) return null;
   const containerBoxes = containers.flatMap(({ id, box }) => (isRemoved(id) ? [box] : []));
@@ -92,16 +93,11 @@ function computeOffsetBelow(
   return { x: currentBounds.x - from.x, y: currentBounds.y + currentBounds.height + diagramGap - from.y };
 }
 
-interface Offset {
-  readonly x: number;
-  readonly y: number;
-}
-
-function translateScene(scene: Scene, { x, y }: Offset): Scene {
+function translateScene(scene: Scene, { x, y }: Position): Scene {
   const translate = (box: Box): Box => ({ ...box, x: box.x + x, y: box.y + y });
   return {
     ...scene,
-    nodeBoxes: new Map([...scene.nodeBoxes].map(([id, box]) => [id, translate(box)])),
+    nodeBoxes: mapValues(scene.nodeBoxes, (box) => translate(box)),
     containers: scene.containers.map((container) => ({ ...container, box: translate(container.box) })),
     annotations: scene.annotations.map((annotation) => ({ ...annotation, box: translate(annotation.box) })),
   };

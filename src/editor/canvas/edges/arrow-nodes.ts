@@ -1,15 +1,16 @@
 import type { Annotation, Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { arrowSegment, type LineSegment } from "#src/core/design/geometry/free-arrow.ts";
+import type { Box, LineSegment } from "#src/core/design/geometry/box.ts";
+import { offsetBetween, pointBox, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { arrowSegment } from "#src/core/design/geometry/free-arrow.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { anchorIdOf } from "#src/core/design/queries.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
 
 /** Returns an annotation arrow's segment in absolute canvas units, or null if an item it's attached to is missing. */
 export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<string, Box>): LineSegment | null {
-  const parentBox = boxes.get(anchorIdOf(record) ?? "");
-  const { x, y } = record.position ?? { x: 0, y: 0 };
-  return arrowSegment(record, { x: x + (parentBox?.x ?? 0), y: y + (parentBox?.y ?? 0) }, (id) => boxes.get(id));
+  const origin = translate(record.position ?? zeroPoint, boxes.get(anchorIdOf(record) ?? "") ?? zeroPoint);
+  return arrowSegment(record, origin, (id) => boxes.get(id));
 }
 
 /**
@@ -23,18 +24,16 @@ export function withArrowBoxes(nodes: readonly FlowNode[], previous: ReadonlyMap
     if (!isArrow(node)) return [node];
     const segment = resolveArrowSegment(node.data.record as Annotation, boxes);
     if (segment === null) return [];
-    const parentBox = boxes.get(node.parentId ?? "");
-    const { x, y, width, height } = boundingBoxOf(segment.map((point) => ({ ...point, width: 0, height: 0 })));
-    const position = { x: x - (parentBox?.x ?? 0), y: y - (parentBox?.y ?? 0) };
+
+    const { x, y, width, height } = boundingBoxOf(segment.map(pointBox));
+    const position = offsetBetween(boxes.get(node.parentId ?? "") ?? zeroPoint, { x, y });
     const size = { width: Math.max(1, width), height: Math.max(1, height) };
     const before = previous.get(node.id);
     const isSame =
       before?.data.record === node.data.record &&
       before.selected === node.selected &&
-      before.position.x === position.x &&
-      before.position.y === position.y &&
-      before.width === size.width &&
-      before.height === size.height;
+      sameJson(before.position, position) &&
+      sameJson(before.measured, size);
     return [isSame ? before : { ...node, position, ...size, measured: size }];
   });
 }
@@ -48,6 +47,5 @@ function isArrow({ data }: FlowNode): boolean {
  * database is expanded, so this keeps their offset.
  */
 export function storedPositionAfterMove({ data: { record } }: FlowNode, from: Position, to: Position): Position {
-  const { x, y } = record.position ?? { x: 0, y: 0 };
-  return { x: to.x + (x - from.x), y: to.y + (y - from.y) };
+  return translate(to, offsetBetween(from, record.position ?? zeroPoint));
 }

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { invalidCallReason, reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
@@ -10,18 +11,14 @@ import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
 import { deselectOnReturn } from "../deselect-on-return.ts";
-import { componentIdAt } from "../focus.ts";
+import type { ClientEvent } from "../focus.ts";
+import { clientPoint, componentIdAt } from "../focus.ts";
 import { getObstacleBoxes } from "../placement/drop-positions.ts";
 import { findFreeCenterInColumn } from "./edge-insertion.ts";
 import { computeNewNodeCenter } from "./new-node-center.ts";
 
 /** Pointer movement up to this many pixels counts as a click, not a drag. */
 const clickTolerance = 5;
-
-interface PointerPosition {
-  readonly clientX: number;
-  readonly clientY: number;
-}
 
 /**
  * Starts creating an edge or moving one of its ends, by dragging or by two clicks. If a new edge ends on empty canvas,
@@ -30,24 +27,24 @@ interface PointerPosition {
 export function startConnection(
   tools: CanvasTools,
   start: Pick<PendingConnection, "from" | "edge">,
-  downEvent: PointerPosition,
+  downEvent: ClientEvent,
 ): void {
   const { canvas, session, view } = tools;
-  const toPoint = ({ clientX, clientY }: PointerPosition) => ({ x: clientX, y: clientY });
-  const update = (pointer: PointerPosition, mode: PendingConnection["mode"]) =>
+
+  const update = (pointer: ClientEvent, mode: PendingConnection["mode"]) =>
     canvas.setState({
       connection: {
         ...start,
-        point: view.toCanvas(toPoint(pointer)),
-        hoveredNodeId: componentIdAt(toPoint(pointer)),
+        point: view.toCanvas(clientPoint(pointer)),
+        hoveredNodeId: componentIdAt(clientPoint(pointer)),
         mode,
       },
     });
   update(downEvent, "drag");
 
-  function finish(pointer: PointerPosition): void {
+  function finish(pointer: ClientEvent): void {
     stop();
-    const over = componentIdAt(toPoint(pointer));
+    const over = componentIdAt(clientPoint(pointer));
     const members = canvas.getState().groups.members.get(over ?? "");
     if (members !== undefined) canvas.setState({ picker: { ...start, type: "target", among: members } });
     else if (over !== null) {
@@ -55,7 +52,7 @@ export function startConnection(
       if (start.edge === undefined) deselectOnReturn(tools, start.from);
     } else if (start.edge === undefined) {
       const caller = canvas.getState().boxes.get(start.from);
-      const released = view.toCanvas(toPoint(pointer));
+      const released = view.toCanvas(clientPoint(pointer));
       const preferredCenter = caller === undefined ? released : computeNewNodeCenter(caller, released);
       const center = findFreeCenterInColumn(getObstacleBoxes(tools), preferredCenter, nodeSize);
       canvas.setState({ next: { from: start.from, placement: { center } } });
@@ -72,7 +69,7 @@ export function startConnection(
   function onUp(event: PointerEvent): void {
     const { connection } = canvas.getState();
     if (connection?.mode !== "drag") return;
-    const moved = Math.hypot(event.clientX - downEvent.clientX, event.clientY - downEvent.clientY);
+    const moved = distanceBetween(clientPoint(downEvent), clientPoint(event));
     if (moved > clickTolerance) finish(event);
     else canvas.setState({ connection: { ...connection, mode: "press" } });
   }
@@ -85,17 +82,16 @@ export function startConnection(
   }
 
   function stop(): void {
-    window.removeEventListener("pointermove", onMove);
-    window.removeEventListener("pointerup", onUp);
-    window.removeEventListener("pointercancel", stop);
-    window.removeEventListener("pointerdown", onDown, true);
+    listening.abort();
     if (canvas.getState().connection !== null) canvas.setState({ connection: null });
   }
 
-  window.addEventListener("pointermove", onMove);
-  window.addEventListener("pointerup", onUp);
-  window.addEventListener("pointercancel", stop);
-  window.addEventListener("pointerdown", onDown, true);
+  const listening = new AbortController();
+  const { signal } = listening;
+  window.addEventListener("pointermove", onMove, { signal });
+  window.addEventListener("pointerup", onUp, { signal });
+  window.addEventListener("pointercancel", stop, { signal });
+  window.addEventListener("pointerdown", onDown, { capture: true, signal });
 }
 
 /** Adds and selects an edge, or reconnects the edge whose end is being dragged. */

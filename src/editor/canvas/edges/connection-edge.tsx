@@ -7,7 +7,7 @@ import type { Design, DesignEdge, Position } from "#src/core/design/document.ts"
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -202,7 +202,7 @@ function EdgeDescription({ record, text: { chip, label }, hasMetrics, isOnJourne
   useSession(({ headline }) => edgeReport(headline, record.id)?.callsPerSecond);
   const { design, headline } = useSessionCommands().store.getState();
   const phrases = [label, chip === "" ? "" : `guessed: ${chip}`, isOnJourney ? "in the selected journey" : ""];
-  const text = phrases.filter((phrase) => phrase !== "").join(", ");
+  const text = joinNonEmpty(phrases, ", ");
   return (
     <desc id={descriptionId(record.id)}>
       {describeEdgeForScreenReader(design, record, text, hasMetrics ? headline : null)}

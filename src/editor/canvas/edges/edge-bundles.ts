@@ -1,8 +1,9 @@
 import { type EdgeAppearance, edgeLayers } from "#src/core/appearance/edge-appearance.ts";
 import { headLength, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate } from "#src/core/util/collections.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */
@@ -30,7 +31,7 @@ export function groupIntoBundles(
 ): readonly EdgeBundle[] {
   const bundles = new Map<string, EdgeBundle & { readonly ids: string[] }>();
   for (const [id, edgeStyle] of edgeStyles) {
-    const { x, y } = routes.get(id)?.points[0] ?? { x: 0, y: 0 };
+    const { x, y } = routes.get(id)?.points[0] ?? zeroPoint;
     const key = [
       Math.floor(x / cellSize),
       Math.floor(y / cellSize),
@@ -39,9 +40,7 @@ export function groupIntoBundles(
       edgeStyle.isDimmed,
       edgeStyle.isSelected,
     ].join();
-    const bundle = bundles.get(key) ?? { key, edgeStyle, ids: [] };
-    bundle.ids.push(id);
-    bundles.set(key, bundle);
+    getOrCreate(bundles, key, () => ({ key, edgeStyle, ids: [] })).ids.push(id);
   }
   return [...bundles.values()].sort(
     ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : edgeLayers[edgeStyle.state])),

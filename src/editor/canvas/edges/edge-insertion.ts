@@ -2,8 +2,8 @@ import { type DropItemsArgs, dropItems } from "#src/core/design/commands/group-c
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { centerOf, overlapsCentered, segmentsAlong } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
@@ -20,9 +20,7 @@ const maxInsertDistance = 26;
 export function findEdgeAt(routes: Routes, { x, y }: Position): string | null {
   let nearest: { readonly id: string; readonly distance: number } | null = null;
   for (const [id, { points }] of routes) {
-    for (const [index, to] of points.entries()) {
-      const from = points[index - 1];
-      if (from === undefined) continue;
+    for (const [from, to] of segmentsAlong(points)) {
       const dx = Math.max(Math.min(from.x, to.x) - x, 0, x - Math.max(from.x, to.x));
       const dy = Math.max(Math.min(from.y, to.y) - y, 0, y - Math.max(from.y, to.y));
       const distance = Math.hypot(dx, dy);
@@ -43,26 +41,17 @@ export function canInsertIntoEdge(design: Design, id: string): boolean {
 }
 
 /** Returns the nearest position in the same column where a node overlaps no others. Other nodes don't move. */
-export function findFreeCenterInColumn(others: readonly Box[], center: Position, size: Omit<Box, "x" | "y">): Position {
-  const [below, above] = ([1, -1] as const).map((direction) => movePastOverlaps(others, center, size, direction));
-  if (below === undefined || above === undefined) return center;
+export function findFreeCenterInColumn(others: readonly Box[], center: Position, size: Size): Position {
+  const below = movePastOverlaps(others, center, size, 1);
+  const above = movePastOverlaps(others, center, size, -1);
   return below.y - center.y <= center.y - above.y ? below : above;
 }
 
-function movePastOverlaps(
-  others: readonly Box[],
-  center: Position,
-  size: Omit<Box, "x" | "y">,
-  direction: 1 | -1,
-): Position {
+function movePastOverlaps(others: readonly Box[], center: Position, size: Size, direction: 1 | -1): Position {
   let point = center;
   // Each iteration moves the point past one box, so one iteration per box is enough.
   for (let remaining = others.length; remaining > 0; remaining -= 1) {
-    const overlapping = others.find(
-      ({ x, y, width, height }) =>
-        Math.abs(x + width / 2 - point.x) < (width + size.width) / 2 &&
-        Math.abs(y + height / 2 - point.y) < (height + size.height) / 2,
-    );
+    const overlapping = others.find((box) => overlapsCentered(box, point, size));
     if (overlapping === undefined) return point;
     point = {
       x: point.x,

@@ -4,6 +4,7 @@ import type { Position } from "#src/core/design/document.ts";
 import { type ChipShape, chipGap, chipHeight } from "#src/core/design/geometry/chip-shapes.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -43,7 +44,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
   const hasChip = text.chip !== "" && !isDimmed && (chip !== undefined || props.isChipPinned);
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
   const hiddenGuess = text.chip !== "" && (!hasChip || chip?.lines.length === 0) ? `guessed: ${text.chip}` : "";
-  const fullLabel = [text.label, hiddenGuess].filter((phrase) => phrase !== "").join(", ");
+  const fullLabel = joinNonEmpty([text.label, hiddenGuess], ", ");
   const guessHeight = chip?.height ?? chipHeight * pixel;
   const chipY = center.y - Math.max(0, height - guessHeight) / 2;
   const labelHeight = Math.max(height - guessHeight - chipGap * scale, chipHeight * scale);
@@ -93,7 +94,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
 function LabelWithRate({ id, label }: { readonly id: string; readonly label: string }) {
   const analyzed = useSession(({ headline }) => edgeReport(headline, id)?.callsPerSecond);
   const rate = useUi(playbackSlice, ({ live }) => live?.edgeRates.get(id)) ?? analyzed;
-  return [label, rate === undefined ? "" : formatRateOf(rate)].filter((text) => text !== "").join(", ");
+  return joinNonEmpty([label, rate === undefined ? "" : formatRateOf(rate)], ", ");
 }
 
 interface EdgeChipProps {

@@ -1,7 +1,9 @@
 import type { Design, Position } from "#src/core/design/document.ts";
+import { expandBox, offsetBetween, overlaps, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 
 export type Routes = ReadonlyMap<string, EdgeRoute>;
 
@@ -12,7 +14,8 @@ const maxEdgesForFullRouting = 60;
 
 /** Routes all edges around nodes, but not around containers. Unchanged routes keep their object identity. */
 export function routeAll(edges: Iterable<EdgeEnds>, nodeBoxes: ReadonlyMap<string, Box>, before: Routes): Routes {
-  return reuseUnchangedRoutes(routeEdges(nodeBoxes, [...edges]), before);
+  const routes = routeEdges(nodeBoxes, [...edges]);
+  return new Map([...routes].map(([id, route]) => [id, reuseIfEqual(before.get(id), route)]));
 }
 
 /**
@@ -35,7 +38,7 @@ export function routeMoved(
   const ends = new Set<string>();
   for (const edge of edges) {
     const [start, end] = [movement(edge.source, nodeBoxes, before), movement(edge.target, nodeBoxes, before)];
-    if (start === noMovement && end === noMovement) continue;
+    if (start === zeroPoint && end === zeroPoint) continue;
     const route = routes.get(edge.id);
     if (route !== undefined && isNear(start, end)) {
       moved.set(edge.id, translateRoute(route, start));
@@ -59,12 +62,10 @@ export function routeMoved(
   return moved.size === 0 ? routes : new Map([...routes, ...moved]);
 }
 
-const noMovement: Position = { x: 0, y: 0 };
-
 function movement(id: string, current: ReadonlyMap<string, Box>, before: ReadonlyMap<string, Box>): Position {
   const [to, from] = [current.get(id), before.get(id)];
-  if (to === from || to === undefined || from === undefined) return noMovement;
-  return { x: to.x - from.x, y: to.y - from.y };
+  if (to === from || to === undefined || from === undefined) return zeroPoint;
+  return offsetBetween(from, to);
 }
 
 /** Compares positions with a tolerance for floating-point error. */
@@ -76,7 +77,7 @@ function isNear(point: Position, other: Position): boolean {
 export function findRouteTranslation(before: EdgeRoute | undefined, after: EdgeRoute | undefined): Position | null {
   const [from, to] = [before?.points[0], after?.points[0]];
   if (from === undefined || to === undefined || before?.points.length !== after?.points.length) return null;
-  const offset = { x: to.x - from.x, y: to.y - from.y };
+  const offset = offsetBetween(from, to);
   const isTranslation = before?.points.every(({ x, y }, index) => {
     const point = after?.points[index];
     return point !== undefined && isNear(offset, { x: point.x - x, y: point.y - y });
@@ -85,7 +86,7 @@ export function findRouteTranslation(before: EdgeRoute | undefined, after: EdgeR
 }
 
 function translateRoute(route: EdgeRoute, offset: Position): EdgeRoute {
-  const move = ({ x, y }: Position) => ({ x: x + offset.x, y: y + offset.y });
+  const move = (point: Position) => translate(point, offset);
   return { ...route, points: route.points.map(move), branch: route.branch.map(move), label: move(route.label) };
 }
 
@@ -101,19 +102,8 @@ export function findNearbyObstacles(
   edges: readonly EdgeEnds[],
 ): ReadonlyMap<string, Box> {
   const ends = edges.flatMap(({ source, target }) => [nodeBoxes.get(source) ?? [], nodeBoxes.get(target) ?? []].flat());
-  const { x, y, width, height } = boundingBoxOf(ends);
-  const isNearby = (box: Box) =>
-    box.x + box.width > x - obstacleMargin &&
-    box.x < x + width + obstacleMargin &&
-    box.y + box.height > y - obstacleMargin &&
-    box.y < y + height + obstacleMargin;
-  return new Map([...nodeBoxes].filter(([, box]) => isNearby(box)));
-}
-
-function reuseUnchangedRoutes(routes: Routes, before: Routes): Routes {
-  const merged = new Map<string, EdgeRoute>();
-  for (const [id, route] of routes) merged.set(id, reuseIfEqual(before.get(id), route));
-  return merged;
+  const nearby = expandBox(boundingBoxOf(ends), obstacleMargin);
+  return new Map([...nodeBoxes].filter(([, box]) => overlaps(box, nearby)));
 }
 
 function reuseIfEqual(before: EdgeRoute | undefined, after: EdgeRoute): EdgeRoute {
@@ -140,8 +130,7 @@ export function sameGeometry(before: Design, after: Design): boolean {
     const other = before.nodes.get(id);
     if (other === node) continue;
     if (other?.parent !== node.parent || other?.kind !== node.kind || other.collapsed !== node.collapsed) return false;
-    if (other?.position?.x !== node.position?.x || other?.position?.y !== node.position?.y) return false;
-    if (other?.size?.width !== node.size?.width || other?.size?.height !== node.size?.height) return false;
+    if (!sameJson(other.position, node.position) || !sameJson(other.size, node.size)) return false;
   }
   for (const [id, edge] of after.edges) {
     const other = before.edges.get(id);

@@ -2,8 +2,9 @@ import type { NodeProps } from "@xyflow/react";
 import { type CSSProperties, memo, type PointerEvent, useId } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
-import type { Annotation, Position } from "#src/core/design/document.ts";
+import type { Annotation } from "#src/core/design/document.ts";
 import { tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { boxBetween, offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
 import { useIsUnchanged } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
@@ -11,6 +12,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
+import { clientPoint } from "../focus.ts";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import { InlineTextEditor } from "../text/inline-text-editor.tsx";
@@ -38,11 +40,8 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
   const ownBox = boxes.get(id);
   if (segment === null || ownBox === undefined) return null;
   // During a drag, the arrow's box moves before its saved position does, so use its endpoints as the origin.
-  const topLeft = dragging
-    ? { x: Math.min(segment[0].x, segment[1].x), y: Math.min(segment[0].y, segment[1].y) }
-    : ownBox;
-  const [from, to] = segment.map(({ x, y }): Position => ({ x: x - topLeft.x, y: y - topLeft.y }));
-  if (from === undefined || to === undefined) return null;
+  const topLeft = dragging ? boxBetween(...segment) : ownBox;
+  const [from, to] = [offsetBetween(topLeft, segment[0]), offsetBetween(topLeft, segment[1])];
   const tips = [heads === "none" ? null : tipOf([from, to]), heads === "both" ? tipOf([to, from]) : null];
   const path = `M${from.x} ${from.y}L${to.x} ${to.y}`;
   const midpoint = { left: (from.x + to.x) / 2, top: (from.y + to.y) / 2 };
@@ -104,10 +103,10 @@ function dragEnd({ session, view }: CanvasTools, record: Annotation, index: numb
     const { design } = session.store.getState();
     const current = design.annotations.get(record.id);
     if (current?.ends === undefined) return;
-    const client = { x: event.clientX, y: event.clientY };
-    const origin = absolutePosition(design, record.id) ?? { x: 0, y: 0 };
-    const { x, y } = view.toCanvas(client);
-    const end = arrowEndAt(design, current.ends[1 - index], client, { x: x - origin.x, y: y - origin.y });
+    const client = clientPoint(event);
+    const origin = absolutePosition(design, record.id) ?? zeroPoint;
+
+    const end = arrowEndAt(design, current.ends[1 - index], client, offsetBetween(origin, view.toCanvas(client)));
     const annotation = { ...current, ends: current.ends.with(index, end) };
     session.runOrNotify("Move arrow endpoint", updateAnnotation, { annotation, kinds: kindDirectory }, gesture);
   });

@@ -1,6 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { centerOf, offsetBetween } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { gridGap } from "#src/core/design/place-in-container.ts";
 
@@ -13,7 +13,7 @@ const alignTolerance = 24;
  */
 export function computeNewNodeCenter(caller: Box, released: Position): Position {
   const from = centerOf(caller);
-  const offset = { x: released.x - from.x, y: released.y - from.y };
+  const offset = offsetBetween(from, released);
   const minOffset = {
     x: (caller.width + nodeSize.width) / 2 + gridGap.columns,
     y: (caller.height + nodeSize.height) / 2 + gridGap.rows,

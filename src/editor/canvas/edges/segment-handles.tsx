@@ -9,6 +9,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { gridStep } from "../alignment.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { clientPoint } from "../focus.ts";
 import styles from "./edge.module.css";
 import { type MiddleSegment, middleSegments } from "./middle-segments.ts";
 
@@ -91,10 +92,10 @@ function dragSegment(
 ): void {
   if (downEvent.button !== 0) return;
   downEvent.stopPropagation();
-  const start = view.toCanvas({ x: downEvent.clientX, y: downEvent.clientY });
+  const start = view.toCanvas(clientPoint(downEvent));
   const gesture = `drag a segment ${dragCount++}`;
-  followPointer(({ clientX, clientY }) => {
-    const point = view.toCanvas({ x: clientX, y: clientY });
+  followPointer((event) => {
+    const point = view.toCanvas(clientPoint(event));
     moveTo(segment, segment.at + point[segment.axis] - start[segment.axis], gesture);
   });
 }

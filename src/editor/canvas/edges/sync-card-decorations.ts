@@ -5,7 +5,8 @@ import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.t
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, sameEntries } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
@@ -41,8 +42,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
   const ui = uiStore(session);
   const update = (): void => {
     const [before, after] = [ui.get(cardDecorationsSlice), collectDecorations(session, canvas.getState().size)];
-    const isSame = before.size === after.size && [...after].every(([id, value]) => before.get(id) === value);
-    if (!isSame) ui.set(cardDecorationsSlice, after);
+    if (!sameEntries(before, after)) ui.set(cardDecorationsSlice, after);
   };
   update();
   const stops = [
@@ -61,9 +61,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
       if (state.live !== before.live) update();
     }),
   ];
-  return () => {
-    for (const stop of stops) stop();
-  };
+  return () => callAll(stops);
 }
 
 function collectDecorations(session: Session, size: ScreenSize): DecorationsByNode {

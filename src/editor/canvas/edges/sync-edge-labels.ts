@@ -1,6 +1,7 @@
 import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
@@ -8,8 +9,9 @@ import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { mapValues, sameEntries, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
@@ -79,15 +81,15 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   };
   const refreshLabelTexts = (): boolean => {
     const latestTexts = collectLabelTexts(session, isCrowded(canvas.getState()));
-    if (isSame(labelTexts, latestTexts)) return false;
+    if (sameEntries(labelTexts, latestTexts)) return false;
     const cachedShapes = new Map([...labelTexts].map(([id, text]) => [text, shapes.get(id)]));
-    shapes = new Map([...latestTexts].map(([id, text]) => [id, cachedShapes.get(text) ?? shapesOf(text, scale)]));
+    shapes = mapValues(latestTexts, (text) => cachedShapes.get(text) ?? shapesOf(text, scale));
     labelTexts = latestTexts;
     return true;
   };
   const resize = (unitsPerPixel: number) => {
     scale = labelScaleAt(unitsPerPixel);
-    shapes = new Map([...labelTexts].map(([id, text]) => [id, shapesOf(text, scale)]));
+    shapes = mapValues(labelTexts, (text) => shapesOf(text, scale));
   };
   refreshLabelTexts();
   update();
@@ -145,7 +147,7 @@ function translateLabels(
     if (placement === undefined || offset === null) continue;
     translated.set(id, {
       shape: placement.shape,
-      center: { x: placement.center.x + offset.x, y: placement.center.y + offset.y },
+      center: translate(placement.center, offset),
     });
   }
   return translated;
@@ -224,10 +226,6 @@ function hasSameRouting(first: HeadlineReport | null, second: HeadlineReport | n
   });
 }
 
-function isSame<Value>(first: ReadonlyMap<string, Value>, second: ReadonlyMap<string, Value>): boolean {
-  return first.size === second.size && [...first].every(([id, value]) => second.get(id) === value);
-}
-
 /** Reuses the previous object for each unchanged label, so that only moved labels rerender. */
 function reuseUnchanged(placements: LabelPlacements, before: LabelPlacements): LabelPlacements {
   const merged = new Map(
@@ -235,12 +233,10 @@ function reuseUnchanged(placements: LabelPlacements, before: LabelPlacements): L
       const old = before.get(id);
       const isUnchanged =
         old?.shape === placement.shape &&
-        old.center.x === placement.center.x &&
-        old.center.y === placement.center.y &&
-        old.anchor?.x === placement.anchor?.x &&
-        old.anchor?.y === placement.anchor?.y;
+        sameJson(old.center, placement.center) &&
+        sameJson(old.anchor, placement.anchor);
       return [id, isUnchanged ? old : placement];
     }),
   );
-  return isSame(merged, before) ? before : merged;
+  return sameEntries(merged, before) ? before : merged;
 }

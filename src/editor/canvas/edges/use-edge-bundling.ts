@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { Position } from "#src/core/design/document.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas } from "../canvas-context.ts";
@@ -46,11 +47,5 @@ export function selectBundledEdges({ canvas, session }: CanvasTools): void {
   if (!isBundled(state)) return;
   const { selectedNodes } = session.store.getState();
   const touched = state.edges.filter(({ source, target }) => selectedNodes.has(source) || selectedNodes.has(target));
-  session.select(
-    selectedNodes,
-    withMergedEdges(
-      session,
-      touched.map(({ id }) => id),
-    ),
-  );
+  session.select(selectedNodes, withMergedEdges(session, idsOf(touched)));
 }

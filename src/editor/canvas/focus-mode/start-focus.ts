@@ -4,6 +4,7 @@ import type { Change } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
 import { definedFields, indexById } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session, Tool } from "#src/editor/session/session.ts";
 import { exitFocus, fixedLayoutMessage, focusSlice, hasFocusView } from "#src/editor/shared/active-focus.ts";
@@ -13,7 +14,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { withLayout } from "#src/io/with-layout.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { boundsOfItems } from "../reveal-items.ts";
+import { revealItems } from "../reveal-items.ts";
 
 const subjectSlice = defineSlice<Focus>(() => ({ nodeIds: [] }));
 
@@ -103,7 +104,7 @@ function followUntilExit(tools: CanvasTools): void {
     canvas.subscribe(({ next }) => next !== null && exit()),
     ui.subscribe(focusSlice, (focus) => {
       if (focus !== null) return;
-      for (const stop of stops) stop();
+      callAll(stops);
       view.setViewport(viewport);
     }),
   ];
@@ -116,7 +117,7 @@ function isHidden(session: Session, id: string): boolean {
 
 /** Select all takes the shown components and connections. Any other selection of a hidden item ends the focus. */
 function revealSelection(tools: CanvasTools): void {
-  const { session, view } = tools;
+  const { session } = tools;
   const { design, selectedNodes, selectedEdges } = session.store.getState();
   const shown = uiStore(session).get(focusSlice)?.design;
   if (shown === undefined || ![...selectedNodes, ...selectedEdges].some((id) => isHidden(session, id))) return;
@@ -128,8 +129,7 @@ function revealSelection(tools: CanvasTools): void {
   exitFocus(session);
   // Exiting selects the card of a collapsed group instead of its member. Selecting the member again expands the group.
   session.select(selectedNodes, selectedEdges);
-  const box = boundsOfItems(tools, selectedNodes);
-  if (box !== null) view.revealOrFit(box);
+  revealItems(tools, selectedNodes);
 }
 
 /** Positions in the temporary layout mean nothing in the design, so no edit may store them. */

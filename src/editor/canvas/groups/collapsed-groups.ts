@@ -1,6 +1,6 @@
 import { displayedDesign, displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { boundsOfItems } from "../reveal-items.ts";
+import { revealItems } from "../reveal-items.ts";
 import { GroupCard } from "./group-card.tsx";
 import { findHiddenItems, groupsHiding, visibleSelection } from "./hidden-selection.ts";
 import { MergedEdge } from "./merged-edge.tsx";
@@ -14,7 +14,7 @@ export const collapsedGroups = { GroupCard, MergedEdge, collapseSets, keepSelect
  * or by another user's edit, selects its card instead. Returns a function that stops this.
  */
 function keepSelectionVisible(tools: CanvasTools): () => void {
-  const { session, view } = tools;
+  const { session } = tools;
   const selection = () => {
     const { selectedNodes, selectedEdges } = session.store.getState();
     return { nodes: selectedNodes, edges: selectedEdges };
@@ -31,8 +31,7 @@ function keepSelectionVisible(tools: CanvasTools): () => void {
     if (hidden.length > 0) {
       setGroupsCollapsed(session, groupsHiding(design, hidden), false);
       const ends = hidden.flatMap((id) => [id, design.edges.get(id)?.source ?? id, design.edges.get(id)?.target ?? id]);
-      const box = boundsOfItems(tools, ends);
-      if (box !== null) view.revealOrFit(box);
+      revealItems(tools, ends);
     }
     selectCards();
   };

@@ -4,6 +4,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
+import { roundPoint } from "#src/core/design/geometry/box.ts";
 import { fitTitleSize, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -100,7 +101,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
           onResizeEnd={(_event, bounds) => {
             const snapped = (value: number) => Math.round(value / gridStep) * gridStep;
             const size = { width: snapped(bounds.width), height: snapped(bounds.height) };
-            const position = { x: Math.round(bounds.x), y: Math.round(bounds.y) };
+            const position = roundPoint(bounds);
             const isMoved = position.x !== record.position?.x || position.y !== record.position?.y;
             const geometry = isMoved ? { id, size, position } : { id, size };
             session.runOrNotify(`Resize ${name}`, resizeAndAdopt, { ...geometry, kinds: kindDirectory });

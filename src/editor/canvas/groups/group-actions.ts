@@ -13,7 +13,7 @@ export function requestToggle(session: Session, ids: readonly string[], isCollap
 export function groupActions(session: Session): readonly Action[] {
   return [...toggleActions(session), collapseSimilarAction(session)].map((action) => ({
     ...action,
-    disabledReason: (state) => (hasFocusView(session) ? "Exit focus first." : action.disabledReason(state)),
+    disabledReason: (state) => (hasFocusView(session) ? "Exit focus first." : (action.disabledReason?.(state) ?? null)),
   }));
 }
 
@@ -25,7 +25,6 @@ function collapseSimilarAction(session: Session): Action {
     id: "collapse-similar",
     name: "Collapse similar components",
     group: "view",
-    shortcuts: [],
     keywords: ["siblings", "same neighbors", "simplify"],
     disabledReason(state) {
       if (state.saveState.state === "read-only") return "This design is read-only.";
@@ -64,7 +63,6 @@ function toggleActions(session: Session): readonly Action[] {
         ...common,
         id: `${verb.toLowerCase()}-groups`,
         name: `${verb} all groups`,
-        shortcuts: [],
         disabledReason: () => (toggleable().length === 0 ? `No group is ${state}.` : null),
         run: () => requestToggle(session, toggleable(), isCollapsed),
       },

@@ -13,7 +13,7 @@ import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -56,7 +56,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   const { id } = record;
   const { session } = useCanvasTools();
   const groups = useCanvas((state) => state.groups);
-  const ids = useMemo(() => [id, ...(groups.members.get(id) ?? []).map((node) => node.id)], [groups, id]);
+  const ids = useMemo(() => [id, ...idsOf(groups.members.get(id) ?? [])], [groups, id]);
   const appearance = useGroupAppearance(record);
   const hasMetrics = useSession(shouldShowMetrics);
   const worstSeverity = useUi(findingsSlice, (findings) => openRisksOfCard(findings, groups, id)[0]?.severity ?? null);

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import type { Selection } from "#src/editor/session/undo-history.ts";
 
 /** Returns the collapsed groups, at any depth, that hide these items or an end of these connections. */
@@ -33,7 +33,7 @@ export function visibleSelection(design: Design, { nodes, edges }: Selection): S
   const { shownAs, merged } = collapsedViewOf(design);
   const drawnFor = (id: string): readonly string[] => {
     const shown = shownAs.get(id);
-    return shown === undefined ? [id] : (merged.get(shown) ?? []).map((edge) => edge.id);
+    return shown === undefined ? [id] : idsOf(merged.get(shown) ?? []);
   };
   return {
     nodes: new Set([...nodes].map((id) => shownAs.get(id) ?? id)),

@@ -6,7 +6,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -84,9 +84,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
     live?.edgeRates.get(edge) ?? edgeReport(blast === null ? visibleReport : null, edge)?.callsPerSecond;
   const label = mergedEdgeLabel(design, catalog, edges, rateOf);
   const count = edges.length > 1 ? formatUnits(edges.length, "connection") : "";
-  const details = unique([count, label])
-    .filter((text) => text !== "")
-    .join(", ");
+  const details = joinNonEmpty(unique([count, label]), ", ");
   const isExpanded = selected || isHovered;
   const isDimmed = isUnchanged || isOffSlide;
   const path = roundedPath(points);

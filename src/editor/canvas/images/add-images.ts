@@ -11,7 +11,7 @@ import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { findSpaceForText } from "../placement/drop-positions.ts";
 import { positionAnnotation } from "../placement/place-node.ts";
-import { boundsOfItems } from "../reveal-items.ts";
+import { revealItems } from "../reveal-items.ts";
 import { type DecodedImage, decodeImage, fitSize, type ScaledImage, scaleImage, shrinkImage } from "./scale-image.ts";
 
 /** Initial length of an image's longest side, in canvas units. This is about two nodes wide. */
@@ -114,10 +114,9 @@ async function insertImage(
 function selectAndReveal(tools: CanvasTools, ids: readonly string[]): void {
   const [first, ...others] = ids;
   if (first === undefined) return;
-  const { session, canvas, view } = tools;
+  const { session, canvas } = tools;
   session.select(ids, []);
   canvas.setState({ altTextPromptId: others.length === 0 ? first : null });
-  const box = boundsOfItems(tools, ids);
-  if (box !== null) view.revealOrFit(box);
+  revealItems(tools, ids);
   focusItem(first);
 }

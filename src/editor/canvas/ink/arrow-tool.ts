@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { ArrowEnd, Position } from "#src/core/design/document.ts";
-import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { boxBetween, distanceBetween, offsetBetween, roundPoint, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { arrowEndAt } from "../edges/arrow-endpoints.ts";
@@ -18,7 +18,7 @@ const minLength = 8;
  */
 export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: "arrow" | "line"): GestureHandler {
   const { canvas, session, view } = tools;
-  let from: Position = { x: 0, y: 0 };
+  let from: Position = zeroPoint;
   let to: Position = from;
 
   /** Returns the nodes that the drag would connect, or null if it would create an annotation. */
@@ -69,14 +69,14 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
 function addFreeArrow({ session, view }: CanvasTools, tool: "arrow" | "line", from: Position, to: Position): void {
   const { design } = session.store.getState();
   const [start, end] = [view.toCanvas(from), view.toCanvas(to)];
-  const topLeft = { x: Math.round(Math.min(start.x, end.x)), y: Math.round(Math.min(start.y, end.y)) };
-  const toLocal = ({ x, y }: Position) => ({ x: x - topLeft.x, y: y - topLeft.y });
-  const first: ArrowEnd = arrowEndAt(design, undefined, from, toLocal(start));
+  const topLeft = roundPoint(boxBetween(start, end));
+
+  const first: ArrowEnd = arrowEndAt(design, undefined, from, offsetBetween(topLeft, start));
   const annotation = {
     id: nextId(design, tool),
     type: "arrow" as const,
     position: topLeft,
-    ends: [first, arrowEndAt(design, first, to, toLocal(end))],
+    ends: [first, arrowEndAt(design, first, to, offsetBetween(topLeft, end))],
     ...(tool === "line" ? { heads: "none" as const } : {}),
   };
   if (

@@ -1,6 +1,6 @@
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { distanceBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -18,7 +18,7 @@ const erasedAttribute = "data-erased";
 export function createEraserTool({ session }: CanvasTools): GestureHandler {
   const touched = new Map<string, Element>();
   let clickedNode: { readonly id: string; readonly element: Element } | null = null;
-  let last: Position = { x: 0, y: 0 };
+  let last: Position = zeroPoint;
   /**
    * Images under the starting point. They're spared if the stroke also hits other items, so users can erase marks on an
    * image.

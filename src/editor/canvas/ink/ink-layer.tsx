@@ -4,6 +4,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { boxBetween, offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
@@ -81,19 +82,11 @@ function PenColors() {
  */
 function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandler {
   const { session, view } = tools;
-  let from: Position = { x: 0, y: 0 };
+  let from: Position = zeroPoint;
   let to: Position = from;
   let enclosedKey = "";
 
-  function area(): Box {
-    const [start, end] = [view.toCanvas(from), view.toCanvas(to)];
-    return {
-      x: Math.min(start.x, end.x),
-      y: Math.min(start.y, end.y),
-      width: Math.abs(end.x - start.x),
-      height: Math.abs(end.y - start.y),
-    };
-  }
+  const area = (): Box => boxBetween(view.toCanvas(from), view.toCanvas(to));
 
   return {
     start(point) {
@@ -125,13 +118,11 @@ const penWidth = 3;
 function createPenTool(tools: CanvasTools, line: SVGPathElement): GestureHandler {
   const { session, view } = tools;
   let points: Position[] = [];
-  let origin: Position = { x: 0, y: 0 };
-  const updatePreview = () =>
-    line.setAttribute("d", pathOf(points.map(({ x, y }) => ({ x: x - origin.x, y: y - origin.y }))));
+  let origin: Position = zeroPoint;
+  const updatePreview = () => line.setAttribute("d", pathOf(points.map((point) => offsetBetween(origin, point))));
   return {
     start(point) {
-      const frame = line.ownerSVGElement?.getBoundingClientRect();
-      origin = { x: frame?.left ?? 0, y: frame?.top ?? 0 };
+      origin = line.ownerSVGElement?.getBoundingClientRect() ?? zeroPoint;
       const color = preferences.getState().penColor;
       if (color === null) delete line.dataset["colour"];
       else line.dataset["colour"] = color;
@@ -167,7 +158,7 @@ function createPenTool(tools: CanvasTools, line: SVGPathElement): GestureHandler
       ...(color === null ? {} : { colour: color }),
       ...(containerId == null || containerBox === undefined
         ? { position }
-        : { position: { x: position.x - containerBox.x, y: position.y - containerBox.y }, parent: containerId }),
+        : { position: offsetBetween(containerBox, position), parent: containerId }),
     };
     // Strokes less than a second apart merge into one undo step.
     session.runOrNotify("Draw", addAnnotation, { annotation, kinds: kindDirectory }, "ink");

@@ -1,4 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { clientPoint } from "../focus.ts";
 import { rejectPalms } from "./palm-rejection.ts";
 
 /** A tool's handlers for one pointer gesture. Positions are in client pixels. */
@@ -40,7 +42,6 @@ export function captureGestures(
   let pendingStart: Position | null = null;
   let isCaptured = false;
   const fingers = new Set<number>();
-  const clientPoint = ({ clientX, clientY }: PointerEvent): Position => ({ x: clientX, y: clientY });
 
   function finish(isCommitted: boolean): void {
     if (activePointerId === null) return;
@@ -81,7 +82,7 @@ export function captureGestures(
     (event) => {
       if (event.pointerId !== activePointerId) return;
       if (pendingStart !== null) {
-        if (Math.hypot(event.clientX - pendingStart.x, event.clientY - pendingStart.y) < dragThreshold) return;
+        if (distanceBetween(pendingStart, clientPoint(event)) < dragThreshold) return;
         handler.start(pendingStart);
         pendingStart = null;
       }

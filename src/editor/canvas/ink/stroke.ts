@@ -1,4 +1,6 @@
 import type { Annotation, Position } from "#src/core/design/document.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** Maximum number of points in a stroke. */
@@ -24,28 +26,17 @@ function withinTolerance(points: readonly Position[], tolerance: number): readon
   const spans: (readonly [number, number])[] = [[0, points.length - 1]];
   for (let span = spans.pop(); span !== undefined; span = spans.pop()) {
     const [from, to] = span;
-    const farthest = farthestBetween(points, from, to);
-    if (farthest === null || farthest.distance <= tolerance) continue;
-    isKept[farthest.index] = 1;
-    spans.push([from, farthest.index], [farthest.index, to]);
+    const [first = zeroPoint, last = zeroPoint] = [points[from], points[to]];
+    const distanceAt = (index: number) => distanceToSegment(points[index] ?? first, first, last);
+    const farthest = maxBy(
+      Array.from({ length: to - from - 1 }, (_, offset) => from + 1 + offset),
+      distanceAt,
+    );
+    if (farthest === undefined || distanceAt(farthest) <= tolerance) continue;
+    isKept[farthest] = 1;
+    spans.push([from, farthest], [farthest, to]);
   }
   return points.filter((_, index) => isKept[index] === 1);
-}
-
-function farthestBetween(
-  points: readonly Position[],
-  from: number,
-  to: number,
-): { readonly index: number; readonly distance: number } | null {
-  const [first, last] = [points[from], points[to]];
-  if (first === undefined || last === undefined) return null;
-  let found: { readonly index: number; readonly distance: number } | null = null;
-  for (let index = from + 1; index < to; index += 1) {
-    const point = points[index];
-    const distance = point === undefined ? 0 : distanceToSegment(point, first, last);
-    if (found === null || distance > found.distance) found = { index, distance };
-  }
-  return found;
 }
 
 function distanceToSegment(point: Position, from: Position, to: Position): number {
@@ -60,7 +51,7 @@ function distanceToSegment(point: Position, from: Position, to: Position): numbe
 
 /** Converts a stroke to its stored form: the top-left corner and points relative to it, rounded to 0.1 unit. */
 export function toStoredStroke(points: readonly Position[]): Required<Pick<Annotation, "position" | "points">> {
-  const [first = { x: 0, y: 0 }] = points;
+  const [first = zeroPoint] = points;
   const topLeft = points.reduce(({ x, y }, point) => ({ x: Math.min(x, point.x), y: Math.min(y, point.y) }), first);
   const position = { x: Math.floor(topLeft.x), y: Math.floor(topLeft.y) };
   const roundToTenth = (value: number) => Math.round(value * 10) / 10;

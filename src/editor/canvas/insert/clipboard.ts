@@ -16,7 +16,7 @@ import { insertImages } from "../images/insert-images.ts";
 import { dropLocationAt, findSpaceForText, moveBelowText } from "../placement/drop-positions.ts";
 import { addTextAnnotation } from "../placement/place-node.ts";
 import { getPlacementArea } from "../placement/placement-area.ts";
-import { boundsOfItems, fitToItems } from "../reveal-items.ts";
+import { fitToItems, revealItems } from "../reveal-items.ts";
 import { annotationFromText, couldBeFile, looksLikeDesign } from "./pasted-text.ts";
 
 const clipboardBlockedMessage = "The browser blocked clipboard access. Use Ctrl+C, Ctrl+X, and Ctrl+V instead.";
@@ -103,12 +103,8 @@ function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | n
   const center = pointer === null ? tools.view.center() : tools.view.toCanvas(pointer);
   if (!session.paste(text, dropLocationAt(tools, center), asNote)) return;
   const { selectedNodes } = session.store.getState();
-  if (wasEmpty) {
-    fitToItems(tools, tools.canvas.getState().boxes.keys());
-    return;
-  }
-  const pasted = boundsOfItems(tools, selectedNodes);
-  if (pasted !== null) tools.view.revealOrFit(pasted);
+  if (wasEmpty) fitToItems(tools, tools.canvas.getState().boxes.keys());
+  else revealItems(tools, selectedNodes);
 }
 
 /** Pastes a chart that can't be read as a note, and says why. */
@@ -131,8 +127,7 @@ function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: strin
   if (message === null) return false;
   const { design, selectedNodes, undoLabel } = session.store.getState();
   // Don't scroll if an auto layout is pending, as for a large paste, because the layout moves the viewport itself.
-  const addedBounds = needsLayout(design) ? null : boundsOfItems(tools, selectedNodes);
-  if (addedBounds !== null) tools.view.revealOrFit(addedBounds);
+  if (!needsLayout(design)) revealItems(tools, selectedNodes);
   const keepAsText = () => {
     // Undo the paste only if there has been no edit since.
     if (session.store.getState().undoLabel === undoLabel) session.undo();
@@ -157,8 +152,7 @@ function pasteText(tools: CanvasTools, plainText: string, pointer: Position | nu
     pointer === null ? findSpaceForText(tools, size) : moveBelowText(tools, tools.view.toCanvas(pointer), size);
   const id = addTextAnnotation(tools, `Paste ${type}`, { type, text, size }, center);
   if (id === null) return;
-  const box = boundsOfItems(tools, [id]);
-  if (box !== null) tools.view.revealOrFit(box);
+  revealItems(tools, [id]);
   // Move keyboard focus to the new selection.
   focusItem(id);
 }

@@ -1,5 +1,5 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { areaOf, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
@@ -12,15 +12,12 @@ import { addAnnotationAt, placeContainer, placeNode } from "../placement/place-n
 const minSide = 48;
 
 /** Returns the IDs of the nodes whose center is inside a box. A container drawn there becomes their parent. */
-export function findEnclosedNodes({ canvas, session }: CanvasTools, { x, y, width, height }: Box): readonly string[] {
+export function findEnclosedNodes({ canvas, session }: CanvasTools, area: Box): readonly string[] {
   const { nodes } = session.store.getState().design;
-  return [...canvas.getState().boxes].flatMap(([id, box]) => {
-    const [offsetX, offsetY] = [box.x + box.width / 2 - x, box.y + box.height / 2 - y];
-    const isInside = offsetX >= 0 && offsetX <= width && offsetY >= 0 && offsetY <= height;
-    // Skip nodes that are larger than the box, because they surround it.
-    const isSmaller = box.width * box.height < width * height;
-    return isInside && isSmaller && nodes.has(id) ? [id] : [];
-  });
+  // Skip nodes that are larger than the box, because they surround it.
+  return [...canvas.getState().boxes].flatMap(([id, box]) =>
+    containsPoint(area, centerOf(box)) && areaOf(box) < areaOf(area) && nodes.has(id) ? [id] : [],
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { appendTo, maxBy } from "#src/core/util/collections.ts";
+import { appendTo, idsOf, maxBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 
@@ -15,7 +15,7 @@ export function findEntryComponent({ nodes, edges }: Design): string | null {
     appendTo(callees, source, target);
     called.add(target);
   }
-  const callable = [...nodes.values()].filter(({ kind }) => isCallable(kind)).map(({ id }) => id);
+  const callable = idsOf([...nodes.values()].filter(({ kind }) => isCallable(kind)));
   // In a call cycle, every component has a caller.
   const candidates = callable.some((id) => !called.has(id)) ? callable.filter((id) => !called.has(id)) : callable;
   return maxBy(candidates, (id) => reachableFrom([id], (caller) => callees.get(caller)).size) ?? null;

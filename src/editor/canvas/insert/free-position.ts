@@ -1,4 +1,5 @@
 import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { minBy } from "#src/core/util/collections.ts";
 
 const gap = 30;
 /** How far to search for free space, in steps of one box plus one gap. */
@@ -10,11 +11,13 @@ export function findFreePosition(box: Box, others: Iterable<Box>): Box {
   const isFree = (candidate: Box) => !occupied.some((other) => overlaps(candidate, other));
   const step = { x: box.width + gap, y: box.height + gap };
   for (let ring = 0; ring <= maxRings; ring += 1) {
-    const free = ringOffsets(ring)
-      .map(([column, row]) => ({ ...box, x: box.x + column * step.x, y: box.y + row * step.y }))
-      .filter(isFree)
-      .sort((first, second) => distance(first, box) - distance(second, box));
-    if (free[0] !== undefined) return free[0];
+    const candidates = ringOffsets(ring).map(([column, row]) => ({
+      ...box,
+      x: box.x + column * step.x,
+      y: box.y + row * step.y,
+    }));
+    const nearest = minBy(candidates.filter(isFree), (candidate) => distanceBetween(box, candidate));
+    if (nearest !== undefined) return nearest;
   }
   return box;
 }
@@ -28,5 +31,3 @@ function ringOffsets(ring: number): readonly (readonly [across: number, down: nu
       .map((column) => [column, row] as const),
   );
 }
-
-const distance = (first: Box, second: Box): number => distanceBetween(second, first);

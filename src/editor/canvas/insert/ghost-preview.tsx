@@ -8,7 +8,7 @@ import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { CanvasPortal } from "../portals.tsx";
+import { boxStyle, CanvasPortal } from "../portals.tsx";
 import { revealWithDiagram } from "../reveal-items.ts";
 import { type AddedItems, findAddedItems } from "./added-items.ts";
 import styles from "./ghost-preview.module.css";
@@ -117,8 +117,4 @@ function GhostNode({ node, box }: { readonly node: DesignNode; readonly box: Box
       </span>
     </div>
   );
-}
-
-function boxStyle({ x, y, width, height }: Box) {
-  return { transform: `translate(${x}px, ${y}px)`, width, height };
 }

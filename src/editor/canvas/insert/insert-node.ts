@@ -1,8 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
-import type { Design, Position } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import type { Command, Position } from "#src/core/design/document.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
@@ -54,45 +53,41 @@ export function insertChoice(
   choice: NodeSuggestion["selection"],
 ): boolean {
   const { session } = tools;
-  const { design } = session.store.getState();
-  if ("existingId" in choice) {
-    const args = {
-      id,
-      node: choice.existingId,
-      secondId: secondHalfId(design, id, choice.existingId),
-      kinds: kindDirectory,
-    };
-    return session.runOrNotify(
-      formatInsertionLabel(design, nodeName(design, choice.existingId), id),
-      insertInEdge,
-      args,
-    );
-  }
-  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.component, placement, choice.name);
-  if (node === null) return false;
-  const args = { id, node, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory };
-  if (!session.runOrNotify(formatInsertionLabel(design, node.name ?? node.id, id), addBetween, args)) return false;
+  const insertion = planInsertion(tools, id, placement, choice);
+  if (insertion === null || !session.runOrNotify(insertion.label, insertion.command, null)) return false;
+  if ("existingId" in choice) return true;
   session.setTool("select");
-  session.select([node.id], []);
-  startEditing(tools, node.id);
+  session.select([insertion.nodeId], []);
+  startEditing(tools, insertion.nodeId);
   return true;
 }
 
 /** Returns a preview of the design with the chosen node inserted, or null if the insertion is invalid. */
-export function previewInsertion(
+export function planInsertion(
   tools: CanvasTools,
   id: string,
   placement: NextPlacement,
   choice: NodeSuggestion["selection"],
-): Design | null {
+): Insertion | null {
   const { design } = tools.session.store.getState();
-  if ("existingId" in choice) {
-    const secondId = secondHalfId(design, id, choice.existingId);
-    const inserted = insertInEdge(design, { id, node: choice.existingId, secondId, kinds: kindDirectory });
-    return inserted.ok ? inserted.value : null;
-  }
-  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.component, placement, choice.name);
-  if (node === null) return null;
-  const added = addBetween(design, { id, node, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory });
-  return added.ok ? added.value : null;
+  const node =
+    "existingId" in choice
+      ? design.nodes.get(choice.existingId)
+      : createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.component, placement, choice.name);
+  if (!node) return null;
+  const args = { id, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory };
+  return {
+    nodeId: node.id,
+    label: formatInsertionLabel(design, node.name ?? node.id, id),
+    command: (current) =>
+      "existingId" in choice
+        ? insertInEdge(current, { ...args, node: node.id })
+        : addBetween(current, { ...args, node }),
+  };
+}
+
+interface Insertion {
+  readonly nodeId: string;
+  readonly label: string;
+  readonly command: Command<null>;
 }

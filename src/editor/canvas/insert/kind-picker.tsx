@@ -1,5 +1,6 @@
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Command } from "#src/core/design/document.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { createNode, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { NodeSuggestionList } from "#src/editor/shared/components/node-suggestion-list.tsx";
@@ -49,7 +50,7 @@ const changeNodeKind: Command<{ readonly id: string; readonly nodeSpec: Componen
   design,
   { id, nodeSpec },
 ) => {
-  const defaults = createNode(design, nodeSpec, { x: 0, y: 0 }, null);
+  const defaults = createNode(design, nodeSpec, zeroPoint, null);
   const oldName = design.nodes.get(id)?.name ?? id;
   const name = hasDefaultName(design, id) ? (defaults.name ?? oldName) : oldName;
   const changed = changeKindAndName(design, { id, kind: nodeSpec.kind, name });

@@ -1,8 +1,9 @@
 import { useMemo } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { addConnectedNode, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { NodeSuggestionList } from "#src/editor/shared/components/node-suggestion-list.tsx";
@@ -16,7 +17,7 @@ import { focusItem } from "../focus.ts";
 import { createConnectedNode, placeConnectedNode } from "../placement/place-node.ts";
 import { revealWithDiagram } from "../reveal-items.ts";
 import { AnchoredPopover } from "./anchored-popover.tsx";
-import { insertChoice, previewInsertion } from "./insert-node.ts";
+import { insertChoice, planInsertion } from "./insert-node.ts";
 
 /** Suggests the next downstream node. The list opens below a preview of the node that Enter would add. */
 export function NextNodePicker() {
@@ -51,7 +52,10 @@ function OpenNextNodePicker({ step }: { readonly step: NextNodeRequest }) {
       <NodeSuggestionList
         heading={`Suggested after ${nameOf(design, from)}`}
         find={(query) => suggestNextNodes(design, from, query)}
-        onHighlight={(choice) => setPreview(session, choice === null ? null : previewChoice(tools, step, choice))}
+        onHighlight={(choice) => {
+          const result = choice && previewChoice(tools, step, choice);
+          setPreview(session, result?.ok ? result.value : null);
+        }}
         onSelect={addChoice}
       />
     </AnchoredPopover>
@@ -62,8 +66,7 @@ function OpenNextNodePicker({ step }: { readonly step: NextNodeRequest }) {
 function revealGhostBox(tools: CanvasTools, { from, placement }: NextNodeRequest): Box {
   const node = createConnectedNode(tools, from, { kind: "service" }, placement);
   const parent = tools.canvas.getState().boxes.get(node?.parent ?? "");
-  const position = node?.position ?? { x: 0, y: 0 };
-  const box = { x: position.x + (parent?.x ?? 0), y: position.y + (parent?.y ?? 0), ...nodeSize };
+  const box = { ...translate(node?.position ?? zeroPoint, parent ?? zeroPoint), ...nodeSize };
   if (typeof placement === "string") revealWithDiagram(tools, box, true);
   else tools.view.reveal(box, true);
   return box;
@@ -73,14 +76,12 @@ function previewChoice(
   tools: CanvasTools,
   { from, placement, insertEdgeId }: NextNodeRequest,
   { selection }: NodeSuggestion,
-): Design | null {
+): CommandResult | null {
   const { design } = tools.session.store.getState();
-  if (insertEdgeId !== undefined) return previewInsertion(tools, insertEdgeId, placement, selection);
-  if ("existingId" in selection) {
-    const connected = connectNodes(design, { edge: newEdge(design, from, selection.existingId), kinds: kindDirectory });
-    return connected.ok ? connected.value : null;
-  }
+  if (insertEdgeId !== undefined)
+    return planInsertion(tools, insertEdgeId, placement, selection)?.command(design, null) ?? null;
+  if ("existingId" in selection)
+    return connectNodes(design, { edge: newEdge(design, from, selection.existingId), kinds: kindDirectory });
   const node = createConnectedNode(tools, from, selection.component, placement, selection.name);
-  const added = node === null ? null : addConnectedNode(design, { node, source: from });
-  return added?.ok === true ? added.value : null;
+  return node && addConnectedNode(design, { node, source: from });
 }

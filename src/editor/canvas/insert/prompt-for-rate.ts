@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, DesignNode, Position } from "#src/core/design/document.ts";
+import { topLeftOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { createNode, newEdge } from "#src/editor/shared/components/node-creation.ts";
@@ -39,13 +40,10 @@ function addClient(tools: CanvasTools): string | null {
 function findClientPosition(tools: CanvasTools, entry: string | null): Position {
   const { boxes } = tools.canvas.getState();
   const entryBox = boxes.get(entry ?? "");
-  if (entry === null || entryBox === undefined) {
-    const { x, y } = findFreeCenter(tools, nodeSize);
-    return { x: x - nodeSize.width / 2, y: y - nodeSize.height / 2 };
-  }
-  const { x } = boundsOfItems(tools, ancestorsOf(tools.session.store.getState().design, entry)) ?? entryBox;
-  const { annotations } = tools.session.store.getState().design;
-  const obstacles = [...boxes].flatMap(([id, box]) => (annotations.get(id)?.type === "frame" ? [] : [box]));
+  if (entry === null || entryBox === undefined) return topLeftOf(findFreeCenter(tools, nodeSize), nodeSize);
+  const { design } = tools.session.store.getState();
+  const { x } = boundsOfItems(tools, ancestorsOf(design, entry)) ?? entryBox;
+  const obstacles = [...boxes].flatMap(([id, box]) => (design.annotations.get(id)?.type === "frame" ? [] : [box]));
   return findFreePositionNextTo(obstacles, { ...entryBox, x }, "left", nodeSize);
 }
 

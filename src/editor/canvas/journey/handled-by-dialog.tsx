@@ -21,7 +21,6 @@ export function HandledByDialog() {
         id: "handled-by",
         name: "Choose services for journeys",
         group: "edit",
-        shortcuts: [],
         keywords: ["handled by", "route", "gateway", "guess"],
         disabledReason: ({ design }) => (hasChoice(design) ? null : "No journey has a choice of services."),
         run: () => ui.set(isHandledByOpenSlice, true),

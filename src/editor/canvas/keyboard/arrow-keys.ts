@@ -1,5 +1,6 @@
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Position } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
@@ -55,7 +56,7 @@ function nudge({ session, canvas }: CanvasTools, direction: Direction, distance:
   const ids = outermost(design, selectedNodes);
   const positions = new Map<string, Position>();
   for (const id of ids) {
-    const node = canvas.getState().nodes.find((candidate) => candidate.id === id);
+    const node = findById(canvas.getState().nodes, id);
     if (node === undefined) continue;
     const { x, y } = node.position;
     positions.set(

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
@@ -16,15 +16,13 @@ import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { grid, snapping, wheelZooms } from "./canvas-preferences.ts";
 import { edgeActions } from "./edge-actions.ts";
-import { focusedCanvasActions } from "./focused-canvas-actions.ts";
+import { focusedCanvasActions, requireCaller, requireNode } from "./focused-canvas-actions.ts";
 import { metricsAction } from "./metrics-action.ts";
 import { toolActions } from "./tool-actions.ts";
 
 const requireSelection = ({ selectedNodes, selectedEdges }: SessionState) =>
   selectedNodes.size + selectedEdges.size === 0 ? "Nothing is selected." : null;
-const requireNode = ({ selectedNodes }: SessionState) =>
-  selectedNodes.size === 0 ? "No component is selected." : null;
-const requireCaller = (state: SessionState) => (selectedCaller(state) === null ? "Select one component first." : null);
+
 /** Any single item can be renamed, except a freehand drawing. */
 const requireRenamable = ({ design, selectedNodes, selectedEdges }: SessionState) => {
   const [only, ...others] = [...selectedNodes, ...selectedEdges];
@@ -53,7 +51,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       name: "Zoom in",
       group: "view",
       shortcuts: ["Ctrl+=", "Ctrl+Plus"],
-      disabledReason: alwaysEnabled,
       run: () => view.zoomBy(1.25),
     },
     {
@@ -61,7 +58,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       name: "Zoom out",
       group: "view",
       shortcuts: ["Ctrl+-"],
-      disabledReason: alwaysEnabled,
       run: () => view.zoomBy(0.8),
     },
     {
@@ -69,16 +65,13 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       name: "Zoom to 100%",
       group: "view",
       shortcuts: ["Ctrl+0"],
-      disabledReason: alwaysEnabled,
       run: () => view.zoomTo(1),
     },
     {
       id: "wheel",
       name: "Zoom with mouse wheel",
       group: "view",
-      shortcuts: [],
       keywords: ["mouse", "scroll", "zoom with the wheel"],
-      disabledReason: alwaysEnabled,
       isOn: wheelZooms.isOn,
       run: wheelZooms.toggle,
     },
@@ -88,7 +81,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       group: "view",
       shortcuts: ["Ctrl+'"],
       keywords: ["grid", "background"],
-      disabledReason: alwaysEnabled,
       isOn: grid.isOn,
       run: grid.toggle,
     },
@@ -96,9 +88,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "logos",
       name: "Show logos",
       group: "view",
-      shortcuts: [],
       keywords: ["logo", "icon", "brand", "trademark"],
-      disabledReason: alwaysEnabled,
       isOn: showLogos.isOn,
       run: showLogos.toggle,
     },
@@ -108,7 +98,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       group: "arrange",
       shortcuts: ["Alt+S"],
       keywords: ["snap", "snapping", "grid", "guides", "align"],
-      disabledReason: alwaysEnabled,
       isOn: snapping.isOn,
       run: snapping.toggle,
     },
@@ -141,7 +130,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "connect",
       name: "Connect to component",
       group: "edit",
-      shortcuts: [],
       keywords: ["edge", "arrow", "line", "call"],
       disabledReason: requireCaller,
       run: () => {
@@ -191,7 +179,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "copy",
       name: "Copy",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Ctrl+C"],
       disabledReason: requireNode,
       run: () => void copyToClipboard(session),
@@ -200,7 +187,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "cut",
       name: "Cut",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Ctrl+X"],
       disabledReason: requireNode,
       run: () => void cutToClipboard(session),
@@ -209,19 +195,15 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "paste",
       name: "Paste",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Ctrl+V"],
-      disabledReason: alwaysEnabled,
       run: () => void pasteFromClipboard(tools),
     },
     {
       id: "paste-words",
       name: "Paste as plain text",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Ctrl+Shift+V"],
       keywords: ["note", "text"],
-      disabledReason: alwaysEnabled,
       run: () => void pasteTextFromClipboard(tools),
     },
     ...focusedCanvasActions(tools),
@@ -231,7 +213,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "place-armed",
       name: "Add chosen component at center",
       group: "tools",
-      shortcuts: [],
       disabledReason: requireChosenComponent,
       run: () => {
         const nodeSpec = pendingComponent(state().tool);
@@ -242,7 +223,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "place-armed-after",
       name: "Add chosen component after selection",
       group: "tools",
-      shortcuts: [],
       disabledReason: requireChosenComponent,
       run: () => {
         const nodeSpec = pendingComponent(state().tool);
@@ -260,7 +240,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       id: "go-to-selection",
       name: "Scroll to selection",
       group: "view",
-      shortcuts: [],
       disabledReason: requireSelection,
       run: () => {
         const box = boundsOfItems(tools, selectedBoxIds(state()));

@@ -7,9 +7,10 @@ import {
   setDrawnOnly,
 } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { connectionName } from "#src/core/design/names.ts";
 import { setEdgeParallel } from "#src/core/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -29,7 +30,7 @@ function getSiblingCalls(
 ): { readonly own: NumberedCall; readonly all: readonly NumberedCall[] } | null {
   const edge = getSelectedEdge(current);
   const all = edge === null ? [] : numberCalls(current.design, edge.source);
-  const own = all.find(({ id }) => id === edge?.id);
+  const own = findById(all, edge?.id);
   return own === undefined ? null : { own, all };
 }
 
@@ -50,9 +51,6 @@ function isParallelCall(current: SessionState): boolean {
   return calls?.all.some(({ id, number }) => number === calls.own.number && id !== calls.own.id) ?? false;
 }
 
-const formatEdgeName = (design: Design, { source, target }: DesignEdge) =>
-  `${nodeName(design, source)} → ${nodeName(design, target)}`;
-
 /** Actions on the selected edge, other than renaming. */
 export function edgeActions({ session }: CanvasTools): readonly Action[] {
   const state = session.store.getState;
@@ -71,7 +69,7 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       run: withSelectedEdge((edge, design) => {
         const { droppedSettings } = buildReversedEdge(design, edge, kindDirectory);
         const removedSuffix = droppedSettings.length === 0 ? "" : ` and remove “${joinWithAnd(droppedSettings)}”`;
-        session.runOrNotify(`Reverse ${formatEdgeName(design, edge)}${removedSuffix}`, reverseEdge, {
+        session.runOrNotify(`Reverse ${connectionName(design, edge)}${removedSuffix}`, reverseEdge, {
           id: edge.id,
           kinds: kindDirectory,
         });
@@ -82,7 +80,6 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       id: "drawn-only",
       name: "Display only",
       group: "edit",
-      shortcuts: [],
       keywords: ["push", "reply", "not counted", "dotted"],
       disabledReason: (current) => {
         const edge = getSelectedEdge(current);
@@ -95,8 +92,8 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       run: withSelectedEdge((edge, design) => {
         const drawnOnly = edge.drawnOnly !== true;
         const label = drawnOnly
-          ? `Make ${formatEdgeName(design, edge)} display-only`
-          : `Route traffic over ${formatEdgeName(design, edge)}`;
+          ? `Make ${connectionName(design, edge)} display-only`
+          : `Route traffic over ${connectionName(design, edge)}`;
         session.runOrNotify(label, setDrawnOnly, { id: edge.id, drawnOnly, kinds: kindDirectory });
       }),
     },
@@ -104,7 +101,6 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       id: "join-call",
       name: "Run in parallel with previous call",
       group: "edit",
-      shortcuts: [],
       keywords: ["parallel", "order", "together", "concurrent"],
       disabledReason: (current) =>
         requireEditableEdge(current) ??
@@ -119,7 +115,6 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       id: "part-call",
       name: "Run sequentially",
       group: "edit",
-      shortcuts: [],
       keywords: ["parallel", "order", "sequential", "alone"],
       disabledReason: (current) =>
         requireEditableEdge(current) ??
@@ -131,14 +126,13 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       id: "free-route",
       name: "Reset route",
       group: "edit",
-      shortcuts: [],
       keywords: ["pinned", "line", "straighten", "unpin"],
       disabledReason: (current) => {
         const isPinned = getSelectedEdge(current)?.route !== undefined;
         return requireEditableEdge(current) ?? (isPinned ? null : "This connection has no pinned segments.");
       },
       run: withSelectedEdge((edge, design) =>
-        session.runOrNotify(`Reset route of ${formatEdgeName(design, edge)}`, pinSegments, { id: edge.id, route: [] }),
+        session.runOrNotify(`Reset route of ${connectionName(design, edge)}`, pinSegments, { id: edge.id, route: [] }),
       ),
     },
   ];

@@ -1,4 +1,5 @@
 import type { Action } from "#src/editor/session/actions.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -10,27 +11,24 @@ const noKeys = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false 
 /** Actions whose keys work only while the canvas has focus, because lists and fields use the same keys. */
 export function focusedCanvasActions(tools: CanvasTools): readonly Action[] {
   const { session } = tools;
-  const requireOneNode = (state: Parameters<Action["disabledReason"]>[0]) =>
-    selectedCaller(state) === null ? "Select one component first." : null;
+
   return [
     {
       id: "next-part",
       name: "Add next component",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Ctrl+arrow"],
       keywords: ["connect", "after", "call"],
-      disabledReason: requireOneNode,
+      disabledReason: requireCaller,
       run: () => void handleArrowKey(tools, { ...noKeys, ctrlKey: true }, "right"),
     },
     {
       id: "change-kind",
       name: "Change component type",
       group: "edit",
-      shortcuts: [],
       browserShortcuts: ["Shift+Enter"],
       keywords: ["kind", "type", plainKind],
-      disabledReason: requireOneNode,
+      disabledReason: requireCaller,
       run: () => {
         const node = selectedCaller(session.store.getState());
         if (node !== null) openKindPicker(tools, node.id);
@@ -40,19 +38,17 @@ export function focusedCanvasActions(tools: CanvasTools): readonly Action[] {
       id: "follow-arrow",
       name: "Select next connected component",
       group: "view",
-      shortcuts: [],
       browserShortcuts: ["Alt+arrow"],
       keywords: ["walk", "select"],
-      disabledReason: requireOneNode,
+      disabledReason: requireCaller,
       run: () => void handleArrowKey(tools, { ...noKeys, altKey: true }, "right"),
     },
     {
       id: "nudge",
       name: "Nudge by 1 px (8 px with Shift)",
       group: "arrange",
-      shortcuts: [],
       browserShortcuts: ["arrow", "Shift+arrow"],
-      disabledReason: ({ selectedNodes }) => (selectedNodes.size === 0 ? "No component is selected." : null),
+      disabledReason: requireNode,
       run: () => void handleArrowKey(tools, noKeys, "right"),
     },
   ];
@@ -63,3 +59,9 @@ export function openKindPicker({ canvas, session }: CanvasTools, id: string): vo
   const node = session.store.getState().design.nodes.get(id);
   if (node !== undefined && !isContainerKind(node.kind)) canvas.setState({ kindPickerNodeId: id });
 }
+
+export const requireNode = ({ selectedNodes }: SessionState) =>
+  selectedNodes.size === 0 ? "No component is selected." : null;
+
+export const requireCaller = (state: SessionState) =>
+  selectedCaller(state) === null ? "Select one component first." : null;

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { distanceBetween, midpointOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 /**
@@ -57,9 +57,9 @@ export function usePinchZoom({ canvas, view }: CanvasTools, frame: HTMLElement |
 }
 
 /** Returns the midpoint of the first two touches and the distance between them. */
-function measurePinch([first = { x: 0, y: 0 }, second = first]: Iterable<Position>): Position & {
+function measurePinch([first = zeroPoint, second = first]: Iterable<Position>): Position & {
   readonly span: number;
 } {
   const span = Math.max(1, distanceBetween(second, first));
-  return { x: (first.x + second.x) / 2, y: (first.y + second.y) / 2, span };
+  return { ...midpointOf(first, second), span };
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { groupBy, idsOf } from "#src/core/util/collections.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem, itemIdAt } from "../focus.ts";
 import { boundsOfItems } from "../reveal-items.ts";
@@ -13,10 +13,7 @@ const chipSelector = "[data-chip-of]";
 
 /** Returns all item IDs in reading order: row by row, with each node followed by its outgoing edges. */
 export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): readonly string[] {
-  const edgesBySource = new Map<string, string[]>();
-  for (const { id, source } of design.edges.values()) {
-    appendTo(edgesBySource, source, id);
-  }
+  const edgesBySource = groupBy(design.edges.values(), ({ source }) => source);
   const rows: { readonly y: number; readonly members: { readonly id: string; readonly x: number }[] }[] = [];
   for (const [id, { x, y }] of [...boxes].sort(([, first], [, second]) => first.y - second.y)) {
     const row = rows.at(-1);
@@ -24,7 +21,9 @@ export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): r
     else row.members.push({ id, x });
   }
   return rows.flatMap(({ members }) =>
-    members.sort((first, second) => first.x - second.x).flatMap(({ id }) => [id, ...(edgesBySource.get(id) ?? [])]),
+    members
+      .sort((first, second) => first.x - second.x)
+      .flatMap(({ id }) => [id, ...idsOf(edgesBySource.get(id) ?? [])]),
   );
 }
 

@@ -1,4 +1,4 @@
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { chooseImages } from "../images/insert-images.ts";
@@ -16,7 +16,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["R", "2"],
       keywords: ["rectangle", "part", "undecided"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool({ place: plainKind }),
     },
     {
@@ -25,7 +24,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["O", "4"],
       keywords: ["actor", "person", "user", "ellipse"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool({ place: "client" }),
     },
     {
@@ -34,7 +32,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["A", "5"],
       keywords: ["connect", "call", "point", "free"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool("arrow"),
     },
     {
@@ -43,7 +40,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["L", "6"],
       keywords: ["free", "dotted"],
-      disabledReason: alwaysEnabled,
       run: () => session.setTool("line"),
     },
     ...(
@@ -61,7 +57,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
         // In the interviewer console and the interview review, the note shortcut adds an interview note instead.
         isLowPriority: type === "note",
         keywords: annotationKeywords,
-        disabledReason: alwaysEnabled,
         run: () => session.setTool({ write: type }),
       }),
     ),
@@ -73,7 +68,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       keywords: ["image", "photo", "screenshot", "file"],
       // Delay this shortcut in case the user is typing text, because opening a file dialog can't be undone.
       isIrreversible: true,
-      disabledReason: alwaysEnabled,
       run: () => chooseImages(tools),
     },
     {
@@ -82,7 +76,6 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["Q"],
       keywords: ["lock", "several"],
-      disabledReason: alwaysEnabled,
       isOn: () => canvas.getState().isToolLocked,
       run: () => canvas.setState(({ isToolLocked }) => ({ isToolLocked: !isToolLocked })),
     },
@@ -93,16 +86,13 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       shortcuts: ["D", "3"],
       keywords: ["diamond"],
       isIrreversible: true,
-      disabledReason: alwaysEnabled,
       run: () => session.notify("info", "Press R for a box or P to draw freehand."),
     },
     {
       id: "single-letter-keys",
       name: "Single-key shortcuts",
       group: "tools",
-      shortcuts: [],
       keywords: ["shortcuts", "typing"],
-      disabledReason: alwaysEnabled,
       isOn: singleLetterKeys.isOn,
       run: singleLetterKeys.toggle,
     },

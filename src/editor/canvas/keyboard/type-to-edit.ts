@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import { flushSync } from "react-dom";
-import type { Action } from "#src/editor/session/actions.ts";
+import type { RegisteredAction } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
@@ -97,7 +97,7 @@ function isLetterKey(event: KeyboardEvent): boolean {
  * Returns true if a shortcut must wait for a possible second letter. This applies to Shift shortcuts and irreversible
  * actions.
  */
-function shouldDefer(actions: readonly Action[], event: KeyboardEvent): boolean {
+function shouldDefer(actions: readonly RegisteredAction[], event: KeyboardEvent): boolean {
   const shortcut = matchShortcut(
     event,
     actions.flatMap(({ shortcuts }) => shortcuts),

@@ -1,6 +1,7 @@
 import { useLayoutEffect } from "react";
 import { clamp } from "#src/core/util/numbers.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
+import { clientPoint } from "../focus.ts";
 import type { FlowView } from "../react-flow-viewport.ts";
 import { wheelZooms } from "./canvas-preferences.ts";
 
@@ -17,7 +18,7 @@ export function useWheelZoom(frame: HTMLElement | null, view: FlowView): void {
       if (notches === 0) return;
       event.preventDefault();
       event.stopPropagation();
-      view.zoomAt({ x: event.clientX, y: event.clientY }, 1.15 ** -clamp(notches, -3, 3));
+      view.zoomAt(clientPoint(event), 1.15 ** -clamp(notches, -3, 3));
     }
     const options = { capture: true, passive: false };
     frame.addEventListener("wheel", onWheel, options);

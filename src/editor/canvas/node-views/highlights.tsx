@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas } from "../canvas-context.ts";
-import { CanvasPortal } from "../portals.tsx";
+import { boxStyle, CanvasPortal } from "../portals.tsx";
 import styles from "./highlights.module.css";
 
 /**
@@ -23,11 +23,5 @@ export function Highlights() {
 function Band({ id, color }: { readonly id: string; readonly color: string | undefined }) {
   const box = useCanvas((state) => state.boxes.get(id));
   if (box === undefined) return null;
-  return (
-    <div
-      className={styles["band"]}
-      data-colour={color}
-      style={{ transform: `translate(${box.x}px, ${box.y}px)`, width: box.width, height: box.height }}
-    />
-  );
+  return <div className={styles["band"]} data-colour={color} style={boxStyle(box)} />;
 }

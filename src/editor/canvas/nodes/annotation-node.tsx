@@ -3,6 +3,7 @@ import { memo, Suspense } from "react";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { resizeContainer } from "#src/core/design/commands/resize-container.ts";
 import type { Annotation } from "#src/core/design/document.ts";
+import { roundPoint } from "#src/core/design/geometry/box.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
@@ -75,7 +76,7 @@ export const AnnotationNode = memo(function AnnotationNode({ id, data, selected,
           lineClassName={styles["resizeLine"] ?? ""}
           onResizeEnd={(_event, bounds) => {
             const size = { width: Math.round(bounds.width), height: Math.round(bounds.height) };
-            const position = { x: Math.round(bounds.x), y: Math.round(bounds.y) };
+            const position = roundPoint(bounds);
             session.runOrNotify(`Resize ${annotationLabels[type]}`, resizeContainer, { id, size, position });
             canvas.sync();
           }}

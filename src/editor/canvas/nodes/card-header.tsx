@@ -4,6 +4,7 @@ import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { NameEditor } from "../text/name-editor.tsx";
 import styles from "./card.module.css";
@@ -31,7 +32,7 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
     hasNote && level !== "least" && level !== "tiny" ? caption : fitCaption(caption, layout, options);
   const isShortened = layout.isTruncated || visibleCaption !== caption;
   return (
-    <div className={styles["header"]} title={isShortened ? [name, caption].filter(Boolean).join("\n") : undefined}>
+    <div className={styles["header"]} title={isShortened ? joinNonEmpty([name, caption], "\n") : undefined}>
       {layout.hasTile ? (
         <ComponentTile kind={node.kind} node={node} size={tileSize} className={styles["tile"]} />
       ) : null}

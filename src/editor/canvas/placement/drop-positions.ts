@@ -1,12 +1,13 @@
 import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { centerOf, distanceBetween, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
 import { findFreePositionNextTo } from "../directional-navigation.ts";
+import { clientPoint } from "../focus.ts";
 import { toStored } from "../shards/canvas-stretch.ts";
 
 /** Returns the stored position of a displayed point, and the container at that point. */
@@ -27,16 +28,11 @@ const gap = 12;
 
 /** Returns the center of the free space nearest to the viewport center. Looks outside the viewport if it's full. */
 export function findSpaceForText(tools: CanvasTools, size: Size): Position {
-  const { x, y, width, height } = tools.view.visibleArea();
-  const center = { x: x + width / 2, y: y + height / 2 };
+  const { width, height } = tools.view.visibleArea();
+  const center = tools.view.center();
   const range = { x: width / 2 - size.width / 2 - gap, y: height / 2 - size.height / 2 - gap };
   const boxes = getObstacleBoxes(tools);
-  const isFree = (point: Position) =>
-    !boxes.some(
-      (box) =>
-        Math.abs(box.x + box.width / 2 - point.x) < (box.width + size.width) / 2 + gap &&
-        Math.abs(box.y + box.height / 2 - point.y) < (box.height + size.height) / 2 + gap,
-    );
+  const isFree = (point: Position) => !boxes.some((box) => overlapsCentered(box, point, size, gap));
   let best: { readonly point: Position; readonly distance: number } | null = null;
   for (let cell = 0; range.x >= 0 && range.y >= 0 && cell < gridSize ** 2; cell += 1) {
     const offsetX = (2 * (cell % gridSize)) / (gridSize - 1) - 1;
@@ -52,27 +48,21 @@ export function findSpaceForText(tools: CanvasTools, size: Size): Position {
 export function findFreeCenter(tools: CanvasTools, size: Size): Position {
   const center = tools.view.center();
   const boxes = getObstacleBoxes(tools);
-  const isFree = !boxes.some(
-    (box) =>
-      Math.abs(box.x + box.width / 2 - center.x) < (box.width + size.width) / 2 &&
-      Math.abs(box.y + box.height / 2 - center.y) < (box.height + size.height) / 2,
-  );
-  if (isFree) return center;
-  const topLeft = findFreePositionNextTo(boxes, { x: center.x, y: center.y, width: 0, height: 0 }, "down", size);
-  return { x: topLeft.x + size.width / 2, y: topLeft.y + size.height / 2 };
+  if (!boxes.some((box) => overlapsCentered(box, center, size))) return center;
+  const topLeft = findFreePositionNextTo(boxes, pointBox(center), "down", size);
+  return centerOf({ ...size, ...topLeft });
 }
 
 /** Moves a point down past existing notes and text, so that new text doesn't cover them. */
 export function moveBelowText({ canvas, session }: CanvasTools, center: Position, size: Size): Position {
   const { annotations } = session.store.getState().design;
-  const covers = (y: number, { x, width, ...box }: Box) =>
-    Math.abs(x + width / 2 - center.x) < (width + size.width) / 2 &&
-    Math.abs(box.y + box.height / 2 - y) < (box.height + size.height) / 2;
+
   const textBoxes = [...canvas.getState().boxes]
     .flatMap(([id, box]) => (/^(?:note|text)$/.test(annotations.get(id)?.type ?? "") ? [box] : []))
     .sort((first, second) => first.y - second.y);
   let { y } = center;
-  for (const box of textBoxes) if (covers(y, box)) y = box.y + box.height + 8 + size.height / 2;
+  for (const box of textBoxes)
+    if (overlapsCentered(box, { x: center.x, y }, size)) y = box.y + box.height + 8 + size.height / 2;
   return { x: center.x, y };
 }
 
@@ -94,7 +84,7 @@ export function usePointerPosition(element: HTMLElement | null): RefObject<Posit
   useLayoutEffect(() => {
     if (element === null) return;
     const onMove = (event: PointerEvent) => {
-      position.current = event.pointerType === "mouse" ? { x: event.clientX, y: event.clientY } : null;
+      position.current = event.pointerType === "mouse" ? clientPoint(event) : null;
     };
     const onLeave = () => {
       position.current = null;

@@ -7,7 +7,7 @@ import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
@@ -18,14 +18,14 @@ import { collapsedGroupAt } from "../containers.ts";
 import { type Direction, findFreePositionNextTo } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
-import { boxAround, toStored } from "../shards/canvas-stretch.ts";
+import { toStored } from "../shards/canvas-stretch.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } from "./drop-positions.ts";
 
 /** Adds and selects a node centered on a point (canvas units), inside the container at that point. */
 export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center: Position): void {
   const size = initialNodeSize(nodeSpec);
-  const topLeft = { x: center.x - size.width / 2, y: center.y - size.height / 2 };
+  const topLeft = topLeftOf(center, size);
   const { design } = tools.session.store.getState();
   const { groups, boxes } = tools.canvas.getState();
   const card = collapsedGroupAt(groups, boxes, center);
@@ -45,10 +45,10 @@ export function placeContainer(tools: CanvasTools, nodeSpec: ComponentChoice, bo
 }
 
 /** Creates a node whose parent is the container under the box's center. */
-function createNodeAt(tools: CanvasTools, nodeSpec: ComponentChoice, { x, y, width, height }: Box): DesignNode {
+function createNodeAt(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box): DesignNode {
   const { design } = tools.session.store.getState();
-  const parent = dropLocationAt(tools, { x: x + width / 2, y: y + height / 2 }).container;
-  return createNode(design, nodeSpec, storedPosition(tools.canvas, parent, { x, y, width, height }), parent);
+  const parent = dropLocationAt(tools, centerOf(box)).container;
+  return createNode(design, nodeSpec, storedPosition(tools.canvas, parent, box), parent);
 }
 
 function addAndRename(tools: CanvasTools, label: string, node: DesignNode): void {
@@ -84,11 +84,8 @@ export function createConnectedNode(
     typeof placement === "string"
       ? // Align with the caller, even if the caller is off the grid.
         findFreePositionNextTo(getObstacleBoxes(tools), box, placement, size)
-      : snapToGrid({ x: placement.center.x - size.width / 2, y: placement.center.y - size.height / 2 });
-  const { container: parent } = dropLocationAt(tools, {
-    x: topLeft.x + size.width / 2,
-    y: topLeft.y + size.height / 2,
-  });
+      : snapToGrid(topLeftOf(placement.center, size));
+  const { container: parent } = dropLocationAt(tools, centerOf({ ...size, ...topLeft }));
   const node = createNode(design, nodeSpec, storedPosition(canvas, parent, { ...topLeft, ...size }), parent);
   return name === undefined ? node : { ...node, name };
 }
@@ -130,10 +127,7 @@ export function addAnnotationAt(
   const { width, height } = requestedSize ?? defaultAnnotationSize[type];
   const size = { width: Math.round(width), height: Math.round(height) };
   const center = type === "text" ? { x: point.x + size.width / 2 - 4, y: point.y } : point;
-  const id = addTextAnnotation(tools, `Add ${type}`, { type, size }, center);
-  if (id === null) return;
-  releaseTool(tools);
-  startEditing(tools, id);
+  addAndEditText(tools, type, size, center);
 }
 
 /** Adds an annotation by keyboard, next to the selection or in free space. A frame is centered in the viewport. */
@@ -147,7 +141,11 @@ export function addAnnotationInView(tools: CanvasTools, type: TextAnnotationType
       ? tools.view.center()
       : topLeft === null
         ? findSpaceForText(tools, size)
-        : { x: topLeft.x + size.width / 2, y: topLeft.y + size.height / 2 };
+        : centerOf({ ...size, ...topLeft });
+  addAndEditText(tools, type, size, center);
+}
+
+function addAndEditText(tools: CanvasTools, type: TextAnnotationType, size: Size, center: Position): void {
   const id = addTextAnnotation(tools, `Add ${type}`, { type, size }, center);
   if (id === null) return;
   releaseTool(tools);
@@ -167,7 +165,7 @@ export function positionAnnotation(
   center: Position,
 ): Required<Pick<Annotation, "id" | "position" | "size">> & Pick<Annotation, "parent"> {
   const { container } = dropLocationAt({ session, canvas }, center);
-  const topLeft = snapToGrid({ x: center.x - size.width / 2, y: center.y - size.height / 2 });
+  const topLeft = snapToGrid(topLeftOf(center, size));
   return {
     // The ID prefix for images is hard-coded instead of following the UI label, because IDs are stored in files.
     id: nextId(session.store.getState().design, type === "image" ? "picture" : annotationLabels[type]),
@@ -204,9 +202,11 @@ function revealAndFocus({ canvas, view }: CanvasTools, id: string): void {
 function storedPosition(canvas: CanvasTools["canvas"], parent: string | null, box: Box): Position {
   const { boxes, expansion } = canvas.getState();
   const container = boxes.get(parent ?? "");
-  const origin = container === undefined ? { x: 0, y: 0 } : toStored(expansion?.stretch, container);
-  const { x, y } = expansion ? snapToGrid(boxAround(toStored(expansion.stretch, centerOf(box)), box)) : box;
-  return { x: x - origin.x, y: y - origin.y };
+  const origin = container === undefined ? zeroPoint : toStored(expansion?.stretch, container);
+  return offsetBetween(
+    origin,
+    expansion ? snapToGrid(boxAround(toStored(expansion.stretch, centerOf(box)), box)) : box,
+  );
 }
 
 function snapToGrid({ x, y }: Position): Position {

@@ -1,5 +1,5 @@
 import { cardScales } from "#src/core/appearance/card-layout.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -21,7 +21,7 @@ export function getPlacementArea(view: FlowView): PlacementArea {
 const portraitZoom = 0.95;
 
 /** Returns the visible size of a portrait canvas at a zoom level, in canvas units. Returns null for landscape. */
-function portraitSizeAt(zoom: number, view: FlowView): Pick<Box, "width" | "height"> | null {
+function portraitSizeAt(zoom: number, view: FlowView): Size | null {
   const { width, height } = view.measureOverlays().frame;
   return height > width ? { width: width / zoom, height: height / zoom } : null;
 }

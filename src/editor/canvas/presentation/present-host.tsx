@@ -28,7 +28,6 @@ export function PresentHost() {
         id: "slides",
         name: "Reorder slides",
         group: "view",
-        shortcuts: [],
         keywords: ["frames", "list", "sort", "present"],
         disabledReason: ({ design }) =>
           [...design.annotations.values()].some(({ type }) => type === "frame")
@@ -40,7 +39,6 @@ export function PresentHost() {
         id: "present-end",
         name: "Exit presentation",
         group: "view",
-        shortcuts: [],
         disabledReason: () => (isPresenting ? null : "Presentation mode is off."),
         run: () => setPresentation(session, null),
       },

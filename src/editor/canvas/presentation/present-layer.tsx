@@ -1,12 +1,13 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { fitToItems } from "../reveal-items.ts";
@@ -20,7 +21,7 @@ export function PresentLayer() {
   const { session } = useCanvasTools();
   const slideIndex = useUi(presentationSlice, (presentation) => presentation?.slideIndex ?? 0);
   const isListed = useUi(presentationSlice, (presentation) => presentation?.isSlideListOpen === true);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const boxes = useCanvas((state) => state.boxes);
   const slides = useMemo(() => slidesOf(design, boxes), [design, boxes]);
@@ -108,7 +109,7 @@ export function PresentLayer() {
 
 /** Formats a journey's rate and latency, such as "60 req/s · p99 47 ms". Returns null if it has no traffic. */
 function formatJourneySummary(report: AnalysisReport | null, id: string | undefined): string | null {
-  const journey = report?.journeys.find((other) => other.id === id);
+  const journey = findById(report?.journeys, id);
   if (journey === undefined || journey.offeredPerSecond === 0) return null;
   const { p99 } = journey.latencyMs;
   const rate = formatRateOf(journey.offeredPerSecond);

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp, GripVertical } from "lucide-react";
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
 import { orderFrames } from "#src/core/design/commands/annotation-commands.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
@@ -46,7 +47,7 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
     if (step === 0) return;
     event.preventDefault();
     event.stopPropagation();
-    const to = Math.min(slides.length - 1, Math.max(0, slideIndex + step));
+    const to = clamp(slideIndex + step, 0, slides.length - 1);
     if (event.altKey && canReorder) move(slideIndex, to);
     focusSlide(to);
   }
@@ -124,6 +125,5 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
 }
 
 function moveItem<Item>(items: readonly Item[], from: number, to: number): readonly Item[] {
-  const rest = items.filter((_, slideIndex) => slideIndex !== from);
-  return [...rest.slice(0, to), ...items.slice(from, from + 1), ...rest.slice(to)];
+  return items.toSpliced(from, 1).toSpliced(to, 0, ...items.slice(from, from + 1));
 }

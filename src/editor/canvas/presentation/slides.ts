@@ -4,6 +4,7 @@ import type { Annotation, Design } from "#src/core/design/document.ts";
 import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 export interface Slide {
@@ -47,7 +48,7 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
   return [
     overview,
     ...journeys.map((journey) => {
-      const flow = routing.ok ? routing.value.journeys.find(({ id }) => id === journey.id)?.flow : undefined;
+      const flow = routing.ok ? findById(routing.value.journeys, journey.id)?.flow : undefined;
       const nodeIds =
         flow === undefined
           ? reachableFrom([journey.source], (id) => callsFrom(design, id).map(({ target }) => target))

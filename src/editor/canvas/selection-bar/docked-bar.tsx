@@ -3,11 +3,12 @@ import { useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/components/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { ActionButton } from "../canvas-controls.tsx";
@@ -27,7 +28,7 @@ const swipeThreshold = 24;
  * Touch toolbar for the selected node, docked above the component palette. Tapping a suggestion adds and connects it.
  */
 export function DockedBar({ node }: { readonly node: DesignNode }) {
-  const nodeMetrics = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id));
+  const nodeMetrics = useSession((state) => findById(state.report?.nodes, node.id));
   const session = useSessionCommands();
   const openSettings = () => showSettings(session, "nodes", node.id);
   const isReadOnly = useIsReadOnly();
@@ -75,7 +76,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
 
 function NextNodeSuggestions({ node }: { readonly node: DesignNode }) {
   const tools = useCanvasTools();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   return likelySuccessorKinds(design, node.id)
     .slice(0, maxSuggestions)
     .map((kind) => {

@@ -5,7 +5,7 @@ import type { Color, DesignNode } from "#src/core/design/document.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ColorPicker } from "#src/editor/widgets/fields/color-picker.tsx";
 import { Stepper } from "#src/editor/widgets/fields/stepper.tsx";
@@ -53,7 +53,7 @@ export function NodeToolbarContents({ node }: { readonly node: DesignNode }) {
 }
 
 function KindButton({ node }: { readonly node: DesignNode }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const kinds = useKindMenu(design, node);
   const Icon = kindIcons.get(node.kind);
   const title = catalog.get(node.kind)?.title ?? node.kind;

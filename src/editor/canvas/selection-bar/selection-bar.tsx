@@ -16,6 +16,7 @@ import {
 } from "lucide-react";
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
@@ -30,7 +31,7 @@ import type { CanvasState } from "../canvas-state.ts";
 import { findSelectedIdleClient, ratePromptBox } from "../keyboard/rate-prompt.tsx";
 import { getObstacleBoxes } from "../placement/drop-positions.ts";
 import { useOnMove } from "../react-flow-viewport.ts";
-import { boundsOfItems } from "../reveal-items.ts";
+import { boundsOfItems, toScreenBox } from "../reveal-items.ts";
 import { DockedBar } from "./docked-bar.tsx";
 import { NodeToolbarContents } from "./node-toolbar-contents.tsx";
 import styles from "./selection-bar.module.css";
@@ -128,7 +129,7 @@ function useSettledPosition(ids: ReadonlySet<string>, bar: RefObject<HTMLElement
   useEffect(() => {
     schedulePosition();
     const positionKey = ({ nodes }: CanvasState) => {
-      const { x, y } = nodes.find((node) => ids.has(node.id))?.position ?? { x: 0, y: 0 };
+      const { x, y } = nodes.find((node) => ids.has(node.id))?.position ?? zeroPoint;
       return `${x} ${y}`;
     };
     const stop = tools.canvas.subscribe((state, before) => {
@@ -148,13 +149,8 @@ function computeToolbarPosition(tools: CanvasTools, ids: ReadonlySet<string>, ba
   const box = boundsOfItems(tools, ids);
   if (box === null || bar === null) return null;
   const { frame, covered } = tools.view.measureOverlays();
-  const { x, y, zoom } = tools.view.viewport();
-  const onScreen = (itemBox: Box): Box => ({
-    x: itemBox.x * zoom + x,
-    y: itemBox.y * zoom + y,
-    width: itemBox.width * zoom,
-    height: itemBox.height * zoom,
-  });
+  const viewport = tools.view.viewport();
+  const onScreen = (itemBox: Box): Box => toScreenBox(itemBox, viewport);
   const selectedBoxes = new Set([...ids].map((id) => tools.canvas.getState().boxes.get(id)));
   const others = getObstacleBoxes(tools).filter((other) => !selectedBoxes.has(other));
   const promptBoxes =

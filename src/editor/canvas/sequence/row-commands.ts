@@ -1,11 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import type { CommandResult } from "#src/core/design/commands/command-result.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { moveCall, setCallParallel } from "#src/core/editing/journeys/call-commands.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
-import { succeed } from "#src/core/util/result.ts";
 
 /** An edit of a route. A row can stand for several identical copies, so one edit can run many commands. */
 export type RouteEdit = Command<{ readonly journeyId: string }>;
@@ -15,10 +14,7 @@ export function forEachOf<Args>(
   list: readonly Args[],
 ): RouteEdit {
   return (design, { journeyId }) =>
-    list.reduce<CommandResult>(
-      (result, args) => (result.ok ? command(result.value, { ...args, journeyId }) : result),
-      succeed(design),
-    );
+    applyEach(design, list, (current, args) => command(current, { ...args, journeyId }));
 }
 
 export const callersOf = ({ copies }: SequenceRow): readonly string[] => unique(copies.map(({ caller }) => caller));

@@ -14,7 +14,6 @@ function action(id: string, name: string, keys: readonly string[], plan: Plan): 
     id: `call-${id}`,
     name,
     group: "sequence",
-    shortcuts: [],
     browserShortcuts: keys,
     disabledReason: () => (typeof plan === "string" ? plan : null),
     run: () => typeof plan === "string" || plan(),
@@ -127,7 +126,7 @@ export function sequenceActions(editor: SequenceEditor, isReadOnly: boolean): re
 }
 
 export function runOrExplain({ session }: SequenceEditor, { disabledReason, run }: Action): void {
-  const reason = disabledReason(session.store.getState());
-  if (reason === null) run();
+  const reason = disabledReason?.(session.store.getState());
+  if (!reason) run();
   else session.notify("info", reason);
 }

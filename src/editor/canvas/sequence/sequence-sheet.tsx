@@ -2,6 +2,8 @@ import { GripVertical, Plus } from "lucide-react";
 import { type ReactElement, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
@@ -10,6 +12,7 @@ import { MenuAtPoint } from "#src/editor/widgets/menu.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { clientPoint } from "../focus.ts";
 import { CallOptions, CallPicker, LabelInput } from "./call-editors.tsx";
 import { siblingsOf } from "./row-commands.ts";
 import styles from "./sequence.module.css";
@@ -76,7 +79,7 @@ export function SequenceSheet({
         tabIndex={row === selected ? 0 : -1}
         data-dragged={row.key === drag?.row.key || undefined}
         onFocus={() => row === selected || select(row)}
-        onDoubleClick={() => actions.find(({ id }) => id === "call-label")?.run()}
+        onDoubleClick={() => findById(actions, "call-label")?.run()}
         onPointerDown={(event) => {
           // A finger scrolls, except on the grip.
           const isGrab = event.pointerType === "mouse" || event.target !== event.currentTarget;
@@ -85,7 +88,7 @@ export function SequenceSheet({
         onContextMenu={(event) => {
           event.preventDefault();
           select(row);
-          setPopup({ type: "menu", key: row.key, point: { x: event.clientX, y: event.clientY } });
+          setPopup({ type: "menu", key: row.key, point: clientPoint(event) });
         }}
       >
         {canMove && (
@@ -282,7 +285,7 @@ function useRowFocus(
     const row = selectedRowIn(scroller);
     if (!row || scroller === null || selected === undefined || row.matches(":active")) return;
     const { box, labelBlock, arrow } = selected;
-    const nearest = (now: number, min: number, max: number): number => Math.min(Math.max(now, min), max);
+    const nearest = (now: number, min: number, max: number): number => clamp(now, min, max);
     const right = Math.max(arrow.toX, labelBlock.box.x + labelBlock.box.width) + 40 + layout.width - layout.latencyX;
     const bottom = selected === layout.rows.at(-1) ? layout.height : box.y + box.height + 24;
     scroller.scrollTo(

@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowUp, Ellipsis, Pencil, Plus, SlidersHorizontal, Split, Trash2 } from "lucide-react";
 import type { ReactElement } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -26,13 +27,13 @@ interface SequenceToolbarProps {
 
 export function SequenceToolbar({ editor, actions }: SequenceToolbarProps): ReactElement {
   const { session, selected, setPopup } = editor;
-  const reset = actions.find(({ id }) => id === "call-reset");
-  const isDisabled = (action: Action): boolean => action.disabledReason(session.store.getState()) !== null;
+  const reset = findById(actions, "call-reset");
+  const isDisabled = (action: Action): boolean => Boolean(action.disabledReason?.(session.store.getState()));
   return (
     <fieldset className={styles["toolbar"]} aria-label="Selected call">
       {selected && <b>Step {selected.number}</b>}
       {buttons.map(([id, text, Icon]) => {
-        const action = actions.find((each) => each.id === id);
+        const action = findById(actions, id);
         const keys = action?.browserShortcuts?.[0] ?? "";
         return (
           action && (

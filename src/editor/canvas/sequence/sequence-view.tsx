@@ -8,7 +8,7 @@ import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequ
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import styles from "./sequence.module.css";
 import { SequenceSheet } from "./sequence-sheet.tsx";
@@ -23,7 +23,7 @@ export function SequenceView(): ReactElement | null {
 }
 
 function JourneySequenceView({ journeyId }: { readonly journeyId: string }): ReactElement {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const problem = useSession(({ analysisProblems }) => analysisProblems[0]?.message);
   // The latencies describe the analysis, which a simulation's failures would contradict.
   const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);

@@ -3,7 +3,7 @@ import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { indexesOf, movePast, type RouteEdit } from "./row-commands.ts";
 
 export type SequencePopup =
@@ -34,7 +34,7 @@ export interface SequenceEditor {
 
 export function useSequenceEditor(journeyId: string, layout: SequenceLayout): SequenceEditor {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const { rows } = layout;
   // A removed row's key stays selected, so that undo returns to it. Until then, the row at its index is active.
   const [selection, setSelection] = useState({ key: "", index: 0 });

@@ -1,5 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, boxAround, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** Stretches the two halves of a card, from its center to each edge, by `before` and `after`. */
@@ -35,10 +35,6 @@ function toDisplayed(stretch: CanvasStretch, { x, y }: Position): Position {
 
 export function toStored(stretch: CanvasStretch | null | undefined, { x, y }: Position): Position {
   return stretch ? { x: unstretchAxis(stretch.x, x), y: unstretchAxis(stretch.y, y) } : { x, y };
-}
-
-export function boxAround({ x, y }: Position, { width, height }: Pick<Box, "width" | "height">): Box {
-  return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
 /** Returns a stored box as displayed. An area, such as a region, stretches. Any other item keeps its size. */

@@ -1,7 +1,16 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, centerOf, containsPoint, overlaps } from "#src/core/design/geometry/box.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import {
+  type Box,
+  boxAround,
+  centerOf,
+  containsPoint,
+  offsetBetween,
+  overlaps,
+  translate,
+} from "#src/core/design/geometry/box.ts";
 import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
-import { boxAround, type CanvasStretch, displayedBox, stretchAround, toStored } from "./canvas-stretch.ts";
+import { type CanvasStretch, displayedBox, stretchAround, toStored } from "./canvas-stretch.ts";
 
 /** The displayed geometry while a database is expanded. The design's positions don't change. */
 export interface Expansion {
@@ -24,7 +33,7 @@ function isSameBox(first: Box, second: Box): boolean {
 export function planExpansion(
   nodes: readonly FlowNode[],
   id: string,
-  size: Pick<Box, "width" | "height">,
+  size: Size,
   previous: Expansion | null,
 ): Expansion | null {
   const stored = boxesOf(nodes);
@@ -78,10 +87,10 @@ export function expandNodes(
  */
 export function storedMove(expansion: Expansion, id: string, dropped: Box, delta: Position, container?: Box): Position {
   const to = centerOf(dropped);
-  const from = toStored(expansion.stretch, { x: to.x - delta.x, y: to.y - delta.y });
+  const from = toStored(expansion.stretch, offsetBetween(delta, to));
   // The stretch follows the expanded database, which moves by the full distance unless that leaves its container.
   if (id === expansion.id) {
-    const moved = { x: from.x + delta.x, y: from.y + delta.y };
+    const moved = translate(from, delta);
     if (container === undefined || containsPoint(storedArea(expansion.stretch, container), moved)) return delta;
   }
   const stored = toStored(expansion.stretch, to);

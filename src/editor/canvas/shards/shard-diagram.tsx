@@ -21,7 +21,7 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { toggleExpanded } from "#src/editor/shared/shard-view.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { focusItem } from "../focus.ts";
 import type { ExpandedShardsProps } from "./expanded-shards.tsx";
@@ -35,7 +35,7 @@ const sizeVariables = Object.fromEntries(
 /** Draws a database as its shards, each with a primary and replicas. It shows the simulation while one is playing. */
 export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: ExpandedShardsProps): JSX.Element | null {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => (shouldShowMetrics(state) && hasTraffic(state.design) ? state.report : null));
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(id));
   const liveReplicas = useUi(playbackSlice, (state) => state.live?.nodes.get(replicaSetId(id)));

@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { describeOmissions, writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { TextPreview } from "./previews.tsx";
@@ -15,7 +15,7 @@ const fileFormats = [
 ];
 
 export function FileTab() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const [extension, setExtension] = useState("plimsoll.json");
   const isText = extension === "line.txt";
   const text = useMemo(

@@ -7,7 +7,7 @@ import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highl
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { preferences, setImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
@@ -26,7 +26,7 @@ const backgrounds = imageBackgrounds.map((value) => ({ value, label: capitalize(
 
 export function ImageTab() {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const image = useStore(preferences, (state) => state.image);
   const highlight = useUi(journeyHighlightSlice);
   const focus = useUi(focusSlice);

@@ -9,7 +9,7 @@ import {
   readTeamUrl,
   useConfiguredUrl,
 } from "#src/editor/shared/team-url.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -21,7 +21,7 @@ import styles from "./share.module.css";
 import { copyHandler, ShareButtons } from "./share-buttons.tsx";
 
 export function LinkTab() {
-  const fullDesign = useSession((state) => state.design);
+  const fullDesign = useDesign();
   const [withNotes, setWithNotes] = useState(true);
   const [enteredUrl, setEnteredUrl] = useState(readTeamUrl);
   const configuredUrl = useConfiguredUrl();

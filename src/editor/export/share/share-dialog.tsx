@@ -6,7 +6,7 @@ import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-s
 import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
@@ -27,7 +27,7 @@ const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler
 });
 
 function ToolsTab() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const omitsAutoSizes = useSession((state) => state.redaction !== null);
   const [extension, setExtension] = useState(formats[0].extension);

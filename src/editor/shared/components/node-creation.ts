@@ -5,6 +5,8 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { roundPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
@@ -24,7 +26,7 @@ function componentTitle({ kind, preset, product }: ComponentChoice): string {
   return preset === undefined ? (catalog.get(kind)?.title ?? kind) : productName(preset);
 }
 
-export function initialNodeSize({ kind }: ComponentChoice): { readonly width: number; readonly height: number } {
+export function initialNodeSize({ kind }: ComponentChoice): Size {
   return kindDirectory.isContainer(kind) ? emptyContainerSize : nodeSize;
 }
 
@@ -49,7 +51,7 @@ export function createNode(
     name: uniqueNodeName(design, componentTitle(component)),
     ...definedFields({ product }),
     ...(parent === null ? {} : { parent }),
-    position: { x: Math.round(position.x), y: Math.round(position.y) },
+    position: roundPoint(position),
     ...(kindDirectory.isContainer(component.kind) ? { size: emptyContainerSize } : {}),
     // The cast is safe because the conformance tests check that every preset is valid JSON settings.
     ...(settings && { settings: settings as Settings }),

@@ -8,8 +8,8 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
-import { absolutePosition, edgesFrom } from "#src/core/design/queries.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { absolutePosition, connectedNodeIds, edgesFrom } from "#src/core/design/queries.ts";
+import { minBy, unique } from "#src/core/util/collections.ts";
 import { matchesAllTerms, normalizeForSearch } from "#src/core/util/search-match.ts";
 import { isCallable } from "./node-creation.ts";
 import { successorsByKind } from "./successors-by-kind.ts";
@@ -156,17 +156,10 @@ function existingNodeSuggestion({ id, kind, name = id }: DesignNode): NodeSugges
 function nearestUncalled(design: Design, from: string, others: readonly DesignNode[]): DesignNode | undefined {
   const start = absolutePosition(design, from);
   if (start === null) return undefined;
-  const connectedIds = new Set<string>();
-  for (const { source, target } of design.edges.values()) {
-    if (source === from) connectedIds.add(target);
-    if (target === from) connectedIds.add(source);
-  }
-  let best: { readonly node: DesignNode; readonly distance: number } | undefined;
-  for (const node of others) {
+  const connectedIds = connectedNodeIds(design, from);
+  const distances = others.flatMap((node) => {
     const at = connectedIds.has(node.id) ? null : absolutePosition(design, node.id);
-    if (at === null) continue;
-    const distance = distanceBetween(start, at);
-    if (best === undefined || distance < best.distance) best = { node, distance };
-  }
-  return best?.node;
+    return at === null ? [] : { node, distance: distanceBetween(start, at) };
+  });
+  return minBy(distances, ({ distance }) => distance)?.node;
 }

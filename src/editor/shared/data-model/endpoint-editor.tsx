@@ -1,4 +1,5 @@
 import type { JSX } from "react";
+import { withField } from "#src/core/design/commands/command-result.ts";
 import { removeEndpoint, setEndpoint } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
 import { toEndpointRow } from "#src/core/design/entity-and-endpoint-rows.ts";
@@ -6,20 +7,20 @@ import { nextId } from "#src/core/design/ids.ts";
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { guessEndpointLinks } from "#src/core/inference/guess-endpoint-links.ts";
 import { serverFit } from "#src/core/inference/owner-kinds.ts";
+import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
 import { parseEndpoint } from "./parse-endpoint.ts";
 import { RecordList } from "./record-list.tsx";
-import { withField } from "./with-field.ts";
 
 /** Edits the endpoints of one component, or all of the design's endpoints if `servedBy` is omitted. */
 export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JSX.Element {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const hasServers = [...design.nodes.values()].some((node) => serverFit(node) !== "impossible");
   const rows = [...design.endpoints.values()].map((endpoint) => {
     const row = toEndpointRow(design, endpoint);
@@ -29,7 +30,7 @@ export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JS
       id: endpoint.id,
       isListed: servedBy === undefined || endpoint.servedBy === servedBy,
       title: endpointName(endpoint),
-      details: details.filter((text) => text !== "").join(" · "),
+      details: joinNonEmpty(details, " · "),
       inlineField: design.journeys.size > 0 && <JourneyField endpoint={endpoint} />,
       form: <EndpointForm endpoint={endpoint} showsServer={hasServers || endpoint.servedBy !== undefined} />,
     };
@@ -55,7 +56,7 @@ function addEndpoint({ store, run }: Session, text: string, servedBy = ""): Resu
   const { design } = store.getState();
   const name = endpointName(parsed.value);
   const added: Endpoint = { id: nextId(design, name), ...parsed.value, ...guessEndpointLinks(design, parsed.value) };
-  const error = run(`Add ${name}`, setEndpoint, { endpoint: withField(added, "servedBy", servedBy) });
+  const error = run(`Add ${name}`, setEndpoint, { endpoint: withField(added, "servedBy", nonEmpty(servedBy)) });
   return error === null ? succeed(`${name}. Journey: ${toEndpointRow(design, added).journey || "none"}.`) : fail(error);
 }
 
@@ -74,7 +75,9 @@ function JourneyField({ endpoint }: { readonly endpoint: Endpoint }): JSX.Elemen
         { value: "", label: "No journey" },
         ...journeys.map((each) => ({ value: each.id, label: each.name ?? each.id })),
       ]}
-      onChange={(id) => runOrNotify(`Edit ${name}`, setEndpoint, { endpoint: withField(endpoint, "journey", id) })}
+      onChange={(id) =>
+        runOrNotify(`Edit ${name}`, setEndpoint, { endpoint: withField(endpoint, "journey", nonEmpty(id)) })
+      }
     />
   );
 }
@@ -110,14 +113,14 @@ function EndpointForm({ endpoint, showsServer }: EndpointFormProps): JSX.Element
           { value: "", label: "None" },
           ...[...entities.values()].map((each) => ({ value: each.id, label: entityName(each) })),
         ]}
-        onChange={(id) => choose(withField(endpoint, "entity", id))}
+        onChange={(id) => choose(withField(endpoint, "entity", nonEmpty(id)))}
       />
       {showsServer && <ServerField label="Served by" endpoint={endpoint} />}
       <TextField
         label="Notes"
         placeholder="Request, response, pagination, auth"
         value={endpoint.summary ?? ""}
-        onCommit={(summary) => run(label, setEndpoint, { endpoint: withField(endpoint, "summary", summary) })}
+        onCommit={(summary) => run(label, setEndpoint, { endpoint: withField(endpoint, "summary", nonEmpty(summary)) })}
       />
     </>
   );
@@ -131,7 +134,9 @@ export function ServerField({ label, endpoint }: { readonly label: string; reado
       value={endpoint.servedBy}
       fitOf={serverFit}
       onChange={(id) =>
-        runOrNotify(`Assign ${endpointName(endpoint)}`, setEndpoint, { endpoint: withField(endpoint, "servedBy", id) })
+        runOrNotify(`Assign ${endpointName(endpoint)}`, setEndpoint, {
+          endpoint: withField(endpoint, "servedBy", nonEmpty(id)),
+        })
       }
     />
   );

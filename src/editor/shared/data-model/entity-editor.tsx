@@ -1,23 +1,24 @@
 import type { JSX } from "react";
+import { withField } from "#src/core/design/commands/command-result.ts";
 import { removeEntity, setEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import type { Entity } from "#src/core/design/document.ts";
 import { toEntityRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { entityName } from "#src/core/design/names.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
+import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
 import { entityExample, parseEntity, splitFields } from "./parse-entity.ts";
 import { RecordList } from "./record-list.tsx";
-import { withField } from "./with-field.ts";
 
 /** Edits the entities in one store, or all of the design's entities if `store` is omitted. */
 export function EntityEditor({ store }: { readonly store?: string }): JSX.Element {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const hasStores = [...design.nodes.values()].some((node) => storeFit(node) === "usual");
   const rows = [...design.entities.values()].map((entity) => {
     const row = toEntityRow(design, entity);
@@ -31,7 +32,7 @@ export function EntityEditor({ store }: { readonly store?: string }): JSX.Elemen
       id: entity.id,
       isListed: store === undefined || entity.store === store,
       title: row.name,
-      details: details.filter((text) => text !== "").join(" · "),
+      details: joinNonEmpty(details, " · "),
       form: <EntityForm entity={entity} showsStore={hasStores || entity.store !== undefined} />,
     };
   });
@@ -54,7 +55,7 @@ function addEntity({ store: state, run }: Session, text: string, store = ""): Re
   const parsed = parseEntity(text);
   if (!parsed.ok) return parsed;
   const added: Entity = { id: nextId(state.getState().design, `entity ${parsed.value.name}`), ...parsed.value };
-  const error = run(`Add ${entityName(added)}`, setEntity, { entity: withField(added, "store", store) });
+  const error = run(`Add ${entityName(added)}`, setEntity, { entity: withField(added, "store", nonEmpty(store)) });
   return error === null ? succeed(entityName(added)) : fail(error);
 }
 
@@ -69,12 +70,16 @@ function EntityForm({ entity, showsStore }: { readonly entity: Entity; readonly 
         ifEmpty={(before) => before}
         onCommit={(name) => (name.trim() === "" ? null : save({ ...entity, name }))}
       />
-      <TextField label="Key" value={entity.key ?? ""} onCommit={(key) => save(withField(entity, "key", key))} />
+      <TextField
+        label="Key"
+        value={entity.key ?? ""}
+        onCommit={(key) => save(withField(entity, "key", nonEmpty(key)))}
+      />
       <TextField
         label="Fields"
         placeholder="Separated by commas"
         value={entity.fields?.join(", ") ?? ""}
-        onCommit={(text) => save(withField(entity, "fields", splitFields(text)))}
+        onCommit={(text) => save(withField(entity, "fields", nonEmpty(splitFields(text))))}
       />
       {showsStore && <StoreField label="Store" entity={entity} />}
     </>
@@ -89,7 +94,7 @@ export function StoreField({ label, entity }: { readonly label: string; readonly
       value={entity.store}
       fitOf={storeFit}
       onChange={(id) =>
-        runOrNotify(`Assign ${entityName(entity)}`, setEntity, { entity: withField(entity, "store", id) })
+        runOrNotify(`Assign ${entityName(entity)}`, setEntity, { entity: withField(entity, "store", nonEmpty(id)) })
       }
     />
   );

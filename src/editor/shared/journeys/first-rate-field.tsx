@@ -1,7 +1,7 @@
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { findSingleRates } from "#src/core/inference/rules/read-write-split.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 
 interface FirstRateFieldProps {
@@ -13,7 +13,7 @@ interface FirstRateFieldProps {
 /** Prompts for the request rate of a client that has no journeys. It's the only input that the analysis requires. */
 export function FirstRateField({ source, onEditingChange }: FirstRateFieldProps) {
   const { run } = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   // The first digit can split the traffic into a read and a write journey, so show their combined rate.
   const total = findSingleRates(design).rates.find(({ journey }) => journey.source === source)?.total;
   return (

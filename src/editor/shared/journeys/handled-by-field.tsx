@@ -4,7 +4,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
 import { formatHandlers, handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
 import { defineSlice } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./handled-by-field.module.css";
@@ -31,7 +31,7 @@ interface HandledByFieldProps {
 /** Chooses the service that handles a journey. Renders nothing if its client can reach only one. */
 export function HandledByField({ journeyId, isNew = false, isInList = false, hideConfirm }: HandledByFieldProps) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const isReadOnly = useIsReadOnly();
   const field = useRef<HTMLDivElement>(null);
   const handledBy = handledByOf(design, journeyId);

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { CommandResult } from "#src/core/design/commands/command-result.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
@@ -8,7 +8,6 @@ import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -55,13 +54,10 @@ export function offerToUseNewEdge(session: Session, before: Design): void {
   const [first] = uses;
   if (edge === undefined || first === undefined || uses.some(({ calls }) => calls.length > 0)) return;
   const journeys = uses.length === 1 ? journeyName(design, first.journey.id) : `${uses.length} journeys`;
-  const addToAll: Command<null> = (current) => {
-    let outcome: CommandResult = succeed(current);
-    for (const { journey } of uses)
-      if (outcome.ok)
-        outcome = applyConnectionEdit(outcome.value, { action: "add", journeyId: journey.id, edgeId: edge.id });
-    return outcome;
-  };
+  const addToAll: Command<null> = (current) =>
+    applyEach(current, uses, (changed, { journey }) =>
+      applyConnectionEdit(changed, { action: "add", journeyId: journey.id, edgeId: edge.id }),
+    );
   const run = () => session.runOrNotify(`Add connection to ${journeys}`, addToAll, null);
   const message = `No journey uses ${connectionName(design, edge)} yet.`;
   // An interview makes its own offer, which also confirms the routes.

@@ -2,6 +2,8 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { callAll } from "#src/core/util/listeners.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -39,9 +41,7 @@ export function syncJourneyHighlight(session: Session): () => void {
     session.store.subscribe(update),
     ...[...slices, comparisonSlice].map((slice) => ui.subscribe<unknown>(slice, update)),
   ];
-  return () => {
-    for (const stop of stops) stop();
-  };
+  return () => callAll(stops);
 }
 
 /** An interview hides the metrics, but the candidate still needs to see and edit each journey's path. */
@@ -53,7 +53,7 @@ export function canHighlightJourney(state: SessionState): boolean {
 export function routingOf({ design, report, redaction }: SessionState): RoutingReport | null {
   if (redaction === null) return report;
   const routing = traceRouting(design, catalog);
-  return routing.ok ? routing.value : null;
+  return valueOrNull(routing);
 }
 
 function highlightOf(session: Session): JourneyHighlight | null {

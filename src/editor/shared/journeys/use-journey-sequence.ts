@@ -3,14 +3,14 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence, withCallIndices } from "#src/core/compile/trace-routing.ts";
 import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 
 /**
  * Returns a journey's calls in the current design, so that their indices are safe to edit by. Latencies are null if
  * metrics are hidden, or until changed calls are solved. Returns null if the design doesn't compile.
  */
 export function useJourneySequence(journeyId: string): JourneySequence | null {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const isCurrent = useSession(({ reportRevision, modelRevision }) => reportRevision === modelRevision);
   const reported = useSession((state) =>
     shouldShowMetrics(state) ? state.report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence : undefined,

@@ -8,7 +8,7 @@ import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
 import { showDrill, showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -158,7 +158,7 @@ function RiskDetails({ risk }: { readonly risk: Risk }) {
 
 function Content({ risk }: { readonly risk: Risk }) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const node = design.nodes.get(risk.nodes[0] ?? "");
   const paragraphs: readonly (readonly [label: string, text: string])[] = [
     ["Impact", `${failureOf(risk) === null ? "" : `${risk.impact} `}${formatBudgetUse(risk, design)}.`],

@@ -7,7 +7,7 @@ import { type ImpactStep, liveImpactChain, predictedImpactChain } from "#src/cor
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { ComponentTile } from "../components/component-tile.tsx";
@@ -34,7 +34,7 @@ interface RiskImpactProps {
 /** Shows how a risk spreads from its component to the journeys. The values are live while its failure is simulated. */
 export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const live = useUi(playbackSlice, (state) => (simulation === null ? null : state.live));
   const status = useRef<HTMLDivElement>(null);

@@ -7,7 +7,7 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { MissingSetting } from "#src/core/results/analysis-report.ts";
 import { commonFieldTitles } from "#src/core/risks/evaluation/missing-settings-risk.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { showSettings } from "../show-settings.ts";
 import styles from "./risk-card.module.css";
 
@@ -16,7 +16,7 @@ const maxSettings = 5;
 /** Lists the missing settings that a finding depends on. Each one opens in the inspector. */
 export function RiskMissingSettings({ missing }: { readonly missing: readonly MissingSetting[] }) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const [showsAll, setShowsAll] = useState(false);
   if (missing.length === 0) return null;
   const shown = showsAll ? missing : missing.slice(0, maxSettings);

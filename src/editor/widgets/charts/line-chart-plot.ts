@@ -1,4 +1,6 @@
 import uPlot from "uplot";
+import { maxOf } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import "uplot/dist/uPlot.min.css";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { logTicks } from "../fields/slider-scale.ts";
@@ -183,7 +185,7 @@ function drawDirectLabels(plot: uPlot, spec: LineChartSpec, colors: ChartColors,
   const bottom = bbox.top + bbox.height;
   const ends = spec.series.flatMap((line) => {
     const last = lastVisibleValue(spec, line);
-    return last === null ? [] : [{ line, y: Math.min(bottom, Math.max(bbox.top, plot.valToPos(last, "y", true))) }];
+    return last === null ? [] : [{ line, y: clamp(plot.valToPos(last, "y", true), bbox.top, bottom) }];
   });
   const spread = spreadLabels(
     ends.map((end) => end.y),
@@ -215,9 +217,9 @@ function ticksOf({ scale }: LineAxis, [min, max]: readonly [number, number], cou
 function computeLayout(spec: LineChartSpec): ChartLayout {
   const y = yRange(spec);
   const ticks = ticksOf(spec.yAxis, y, 5);
-  const yWidth = Math.ceil(Math.max(...ticks.map((tick) => textWidth(spec.yAxis.format(tick)))) + 12);
-  const labelWidth = Math.ceil(Math.max(0, ...spec.series.map((line) => textWidth(line.label))) + 12);
-  const markerWidth = Math.max(0, ...(spec.markers ?? []).map((marker) => textWidth(marker.label)));
+  const yWidth = Math.ceil(maxOf(ticks, (tick) => textWidth(spec.yAxis.format(tick))) + 12);
+  const labelWidth = Math.ceil(maxOf(spec.series, (line) => textWidth(line.label), 0) + 12);
+  const markerWidth = maxOf(spec.markers ?? [], (marker) => textWidth(marker.label), 0);
   return {
     x: xRange(spec),
     y,

@@ -1,5 +1,6 @@
 import { createContext, useContext, useEffect, useEffectEvent, useSyncExternalStore } from "react";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
+import { addListener, callAll } from "#src/core/util/listeners.ts";
 
 /** Tracks which field is being edited, and stores drafts: typed text that hasn't been accepted. */
 export interface FieldStore {
@@ -31,12 +32,9 @@ function createPageFieldStore(): FieldStore {
     setDraft(key, draft) {
       if (draft === null) drafts.delete(key);
       else drafts.set(key, draft);
-      for (const listener of listeners) listener();
+      callAll(listeners);
     },
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    subscribe: (listener) => addListener(listeners, listener),
   };
 }
 

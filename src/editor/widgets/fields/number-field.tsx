@@ -3,7 +3,7 @@ import { type JSX, type KeyboardEvent, useRef, useState } from "react";
 import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { classNames } from "../class-names.ts";
 import { isComposing } from "../shortcuts.ts";
 import styles from "./field.module.css";
@@ -99,7 +99,7 @@ export function NumberField({
     const typed = parseAmount(editor.text, { unit, measure, value });
     const from = typed.kind === "value" ? typed.value : (value ?? stepFrom ?? min ?? 0);
     const moved = roundToDigits(from + amount, 12);
-    const bounded = Math.min(max ?? Number.POSITIVE_INFINITY, Math.max(min ?? Number.NEGATIVE_INFINITY, moved));
+    const bounded = clamp(moved, min ?? Number.NEGATIVE_INFINITY, max ?? Number.POSITIVE_INFINITY);
     if (validateBounds(bounded, rule) !== null) return;
     editor.resetText();
     if (bounded !== value) onCommit(bounded);
