@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { guestIdSuffix } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type {
@@ -208,7 +209,7 @@ export function startGuest(options: GuestOptions): Guest {
   return {
     store,
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

@@ -2,6 +2,8 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { type Change, diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { definedFields, idsOf, keyBy } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import {
   type AccessLevel,
@@ -60,7 +62,7 @@ export function startHost(options: HostOptions): Host {
   const channel = syncChannel(transport);
   const sharedUndo = createSharedUndo(kinds);
   const roster = createStore<Roster>(() => ({ people: [], me: 0 }));
-  const guestRecords = new Map(storedGuests.map((saveGuest) => [saveGuest.number, saveGuest]));
+  const guestRecords = keyBy(storedGuests, (saveGuest) => saveGuest.number);
   const entries: ChangeLogEntry[] = [];
   let revision = 0;
   if (guestRecords.size > 0) session.enableCollaboration(sharedUndo, "");
@@ -79,7 +81,7 @@ export function startHost(options: HostOptions): Host {
 
   function broadcastRoster(): void {
     const state = transport.state();
-    const present = new Set(otherMembersOf(transport).map(({ id }) => id));
+    const present = new Set(idsOf(otherMembersOf(transport)));
     const guests = [...guestRecords.values()]
       .filter(({ member }) => present.has(member))
       .map(({ number, member, name, right }) => ({ number, member, name, right }));
@@ -137,7 +139,7 @@ export function startHost(options: HostOptions): Host {
     session.applyRemoteChange(diff);
   }
 
-  const announce = (to?: string) => !isReadOnly() && channel.send({ type: "holding" }, to === undefined ? {} : { to });
+  const announce = (to?: string) => !isReadOnly() && channel.send({ type: "holding" }, definedFields({ to }));
 
   const cleanups = [
     channel.listen((message, from) => {
@@ -169,7 +171,7 @@ export function startHost(options: HostOptions): Host {
       broadcastRoster();
     },
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

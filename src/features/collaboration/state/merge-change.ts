@@ -1,6 +1,7 @@
-import { applyChange, type Change, type RecordChange, type TableChange, tableNames } from "#src/core/design/change.ts";
+import { applyChange, type Change, type RecordChange, type TableChange } from "#src/core/design/change.ts";
 import { designFileSchema } from "#src/core/design/design-schema.ts";
 import type { Design, TableName } from "#src/core/design/document.ts";
+import { tableNames } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape } from "#src/core/design/file/check-shape.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { Participant, PresenceUpdate } from "#src/features/collaboration/model/messages.ts";
@@ -101,7 +102,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
     },
     close() {
       clearTimeout(throttleTimer);
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

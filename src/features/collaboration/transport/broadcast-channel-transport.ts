@@ -1,3 +1,4 @@
+import { addListener } from "#src/core/util/listeners.ts";
 import type { EncryptedRoom, RoomMember, RoomState } from "#src/editor/session/encrypted-room.ts";
 
 type WindowMessage =
@@ -53,9 +54,4 @@ export function openBroadcastTransport(id: string, me: string): Omit<EncryptedRo
       windows.close();
     },
   };
-}
-
-function addListener<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
 }

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, findById, getOrCreate } from "#src/core/util/collections.ts";
 import type {
   EncryptedRoom,
   RelayError,
@@ -110,7 +110,7 @@ export function joinRoom(ticket: RoomCredentials, options: RelayOptions = {}): E
 
   async function receive(data: string): Promise<void> {
     const [sender = "", text = ""] = data.split(" ");
-    const from = state.is === "in" ? state.others.find((member) => member.id === sender) : undefined;
+    const from = state.is === "in" ? findById(state.others, sender) : undefined;
     const ciphertext = fromBase64(text);
     if (from === undefined || ciphertext === null) return;
     const unpacker = getOrCreate(unpackers, sender, () => createUnpacker(ciphers, contextOf(sender)));

@@ -8,7 +8,7 @@ import type { ShareTab } from "#src/editor/export/share/share-dialog.tsx";
 import { loadDisplayName, saveDisplayName } from "#src/editor/shared/display-name.ts";
 import { LocalLinkWarning, RemoteSetupLink, usePublicLinks } from "#src/editor/shared/public-link.tsx";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -25,7 +25,7 @@ export const collaborateTab: ShareTab = {
 };
 
 function CollaborateTab() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const invitation = useUi(collaborationSlice)?.invitation;
   const inviter = useUi(inviterSlice);
   const isReadOnly = useIsReadOnly();

@@ -2,7 +2,7 @@ import { Flashlight, MousePointer2, Users } from "lucide-react";
 import { useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { nodeName } from "#src/core/design/names.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -101,7 +101,7 @@ function ParticipantList({
 }) {
   const { presence, setAccess, invitation } = collaboration;
   const { others, followed } = useStore(presence.store);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const [invite, saveCopy] = [useAction("share-together"), useAction("keep-copy")];
   return (
     <div className={styles["people"]}>

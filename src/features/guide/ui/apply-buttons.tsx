@@ -1,9 +1,10 @@
 import { useEffect, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
-import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { applyExperiment } from "#src/features/guide/model/experiments/apply-experiment.ts";
 import { formatExperimentName } from "#src/features/guide/model/experiments/describe-experiment.ts";
@@ -36,13 +37,13 @@ export function ApplyExperimentButton({
   readonly isCurrent: boolean;
 }) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const canApply = !useIsReadOnly() && isCurrent;
   const [isPreviewing, setIsPreviewing] = useState(false);
   useEffect(() => {
     if (!isPreviewing || !canApply) return;
     const applied = applyExperiment(design, experiment);
-    setPreview(session, applied.ok ? applied.value : null, [experiment.node]);
+    setPreview(session, valueOrNull(applied), [experiment.node]);
     return () => setPreview(session, null);
   }, [session, design, experiment, isPreviewing, canApply]);
   const name = formatExperimentName(design, experiment);

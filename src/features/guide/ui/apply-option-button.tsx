@@ -2,7 +2,8 @@ import { Plus } from "lucide-react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { idsOf } from "#src/core/util/collections.ts";
+import { useAction, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import {
@@ -26,7 +27,7 @@ interface ApplyOptionButtonProps {
  */
 export function ApplyOptionButton({ selection, option, answers }: ApplyOptionButtonProps) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const selected = useSession((state) => state.selectedNodes);
   const reveal = useAction("go-to-selection");
   const blueprint = getOptionBlueprint(selection, option);
@@ -40,7 +41,7 @@ export function ApplyOptionButton({ selection, option, answers }: ApplyOptionBut
     }
     const { nodes } = session.store.getState().design;
     const added = [...nodes.values()].filter(({ id, parent }) => !design.nodes.has(id) && parent === undefined);
-    session.select(existingId === null ? added.map(({ id }) => id) : [existingId], []);
+    session.select(existingId === null ? idsOf(added) : [existingId], []);
     reveal?.action.run();
   }
 

@@ -1,4 +1,5 @@
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";
@@ -15,7 +16,7 @@ export function ExperimentChart({ experiment }: { readonly experiment: SolvedExp
   const { formatAmount } = optimizations[experiment.optimization];
   const amounts = curve.map((point) => point.amount);
   const [minAmount, maxAmount] = [Math.min(...amounts), Math.max(...amounts)];
-  const maxUtilization = Math.max(utilizationTarget, ...curve.map(({ utilization }) => utilization));
+  const maxUtilization = maxOf(curve, ({ utilization }) => utilization, utilizationTarget);
   const x = (value: number) => `${2 + (96 * (value - minAmount)) / (maxAmount - minAmount)}%`;
   const y = (utilization: number) => bottom - ((bottom - top) * utilization) / maxUtilization;
   const formatPoint = (value: number, utilization: number) =>

@@ -1,6 +1,5 @@
 import { type ReactNode, Suspense, useEffect, useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { alwaysEnabled } from "#src/editor/session/actions.ts";
 import { guidePortSlice } from "#src/editor/ui-store/guide-port.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -47,9 +46,7 @@ export function GuideActions() {
           id: "guide",
           name: "System design guide",
           group: "help",
-          shortcuts: [],
           keywords: ["learn", "concepts", "trade-offs", "which one", "when to use what"],
-          disabledReason: alwaysEnabled,
           run: () => showGuide(session, { page: null }),
         },
       ],

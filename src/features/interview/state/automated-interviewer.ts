@@ -1,3 +1,4 @@
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import {
   isPrediction,
@@ -168,7 +169,7 @@ export function startAutomatedInterviewer(
     },
     close() {
       isClosed = true;
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

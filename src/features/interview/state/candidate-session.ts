@@ -1,3 +1,4 @@
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { listPaths, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { eventKey } from "#src/features/interview/model/recording/recording.ts";
@@ -74,7 +75,7 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
     interviewer,
     canvasSync,
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
       recorder.close();
       evaluator.close();
     },

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { pruneWhatIfEffects } from "#src/editor/session/edit-controller.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -79,7 +80,7 @@ export function startCanvasSync(session: Session, log: InterviewLog, evaluator: 
   return {
     store,
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

@@ -1,5 +1,7 @@
-import { type Change, diffDesigns, isEmpty, type RecordChange, tableNames } from "#src/core/design/change.ts";
+import { type Change, diffDesigns, isEmpty, type RecordChange } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { tableNames } from "#src/core/design/document.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { describeInterviewChange } from "#src/features/interview/model/recording/describe-change.ts";
@@ -73,5 +75,5 @@ function editedIdsOf(change: Change): string | null {
   const records = tableNames.flatMap((name): readonly RecordChange<unknown>[] => change[name]?.records ?? []);
   return records.some(({ before, after }) => before === undefined || after === undefined)
     ? null
-    : records.map(({ id }) => id).join(" ");
+    : idsOf(records).join(" ");
 }

@@ -1,5 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { startDeepDiveEvent } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { isAttempted, type RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
@@ -66,8 +68,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
     const first = await initialAnalysis;
     if (evaluation === null) return;
     const { design, modelRevision } = session.store.getState();
-    const sinceMs = (id: string) =>
-      first.ok ? first.value.conditions.find((condition) => condition.id === id)?.sinceMs : null;
+    const sinceMs = (id: string) => (first.ok ? findById(first.value.conditions, id)?.sinceMs : null);
     const conditions = evaluation.conditions.map((condition) => ({
       ...condition,
       sinceMs: condition.result.holds === true ? (sinceMs(condition.id) ?? null) : null,
@@ -111,7 +112,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
       syncDesign();
     },
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
       evaluator.close();
       session.setRedaction(null);
     },

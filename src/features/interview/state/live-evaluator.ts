@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { confirmationsOf, countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation, EvaluationRequest } from "#src/features/interview/model/evaluation/evaluate-design.ts";
@@ -44,7 +45,7 @@ export function startLiveEvaluator(
     const { design } = session.store.getState();
     const response = await engine.call("look", { ...getRequest(design), design: withoutImages(design) });
     store.setState({
-      evaluation: response.ok ? response.value : null,
+      evaluation: valueOrNull(response),
       failure: response.ok ? null : response.problem,
       isFresh: requestId === latestRequestId,
     });

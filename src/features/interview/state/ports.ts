@@ -1,6 +1,6 @@
 import type { Result } from "#src/core/util/result.ts";
 import type { EncryptedRoom, RoomCredentials } from "#src/editor/session/encrypted-room.ts";
-import type { StorageError } from "#src/editor/session/ports.ts";
+import type { StorageResult } from "#src/editor/session/ports.ts";
 import type { Weakness } from "#src/features/interview/model/progress/progress.ts";
 import type { Level } from "#src/features/interview/model/questions/question.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
@@ -24,19 +24,15 @@ export interface StoredInterview {
 
 export interface InterviewStorage {
   /** Lists interviews newest first, without their events. */
-  list(): Promise<Result<readonly StoredInterview[], StorageError>>;
-  load(id: string): Promise<Result<StoredInterview, StorageError>>;
+  list(): Promise<StorageResult<readonly StoredInterview[]>>;
+  load(id: string): Promise<StorageResult<StoredInterview>>;
   /**
    * Saves the interview and its new events in one transaction. The header is written only on the first save or if
    * `isAmended` is true.
    */
-  save(
-    interview: StoredInterview,
-    added: readonly InterviewEvent[],
-    isAmended?: boolean,
-  ): Promise<Result<null, StorageError>>;
-  saveLevel(id: string, level: Level | null, weakness: Weakness | null): Promise<Result<null, StorageError>>;
-  remove(id: string): Promise<Result<null, StorageError>>;
+  save(interview: StoredInterview, added: readonly InterviewEvent[], isAmended?: boolean): Promise<StorageResult<null>>;
+  saveLevel(id: string, level: Level | null, weakness: Weakness | null): Promise<StorageResult<null>>;
+  remove(id: string): Promise<StorageResult<null>>;
 }
 
 /** Runs evaluations in a dedicated worker. */

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -193,7 +194,7 @@ export function startReview(
       setState({ isPlaying: true });
     },
     close() {
-      for (const stop of cleanups) stop();
+      callAll(cleanups);
     },
   };
 }

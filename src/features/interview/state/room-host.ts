@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { EncryptedRoom, RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
@@ -83,7 +84,7 @@ export function hostRoom(
     const respond = (reply: InterviewMessage) => channel.send(reply, { to, isInner });
     const { recording } = state();
     if (message.type === "knock") {
-      const name = recording.people.find(({ id }) => id === log.by)?.name ?? "";
+      const name = findById(recording.people, log.by)?.name ?? "";
       respond({ type: "invitation", name, minutes: recording.minutes });
     } else if (message.type === "enter")
       respond(

@@ -1,6 +1,7 @@
 import { Check, Minus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useState } from "react";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -38,7 +39,7 @@ interface CheckListProps<Row> {
 export function CheckList<Row extends CheckRow>({ rows, label, onShow, children }: CheckListProps<Row>): ReactElement {
   const session = useSessionCommands();
   const [openId, setOpenId] = useState<string>();
-  const open = rows.find(({ id }) => id === openId);
+  const open = findById(rows, openId);
   useOutline(open?.at);
   function show(row: Row | undefined, effects?: readonly ScenarioEffect[]): void {
     setOpenId(row?.id);

@@ -1,3 +1,4 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 import { formatRelativeDay, formatTimeOfDay } from "#src/features/versions/state/format-timestamp.ts";
 
@@ -8,5 +9,5 @@ export const candidateName = ({ people }: Pick<Recording, "people">): string =>
 export function describeInterview(recording: Recording): string {
   const atMs = Date.parse(recording.startedAt);
   const when = `${formatRelativeDay(atMs, Date.now())}, ${formatTimeOfDay(atMs)}`;
-  return [candidateName(recording), when, recording.level, `${recording.minutes} min`].filter(Boolean).join(" · ");
+  return joinNonEmpty([candidateName(recording), when, recording.level, `${recording.minutes} min`], " · ");
 }

@@ -26,7 +26,6 @@ export function drillActions(session: Session): readonly Action[] {
       id: "drill",
       name: "Open failure drill",
       group: "tools",
-      shortcuts: [],
       keywords,
       disabledReason: (state) =>
         selectedFailableNode(state) === null
@@ -39,7 +38,6 @@ export function drillActions(session: Session): readonly Action[] {
       id: "practise-failures",
       name: "Practice failure drills",
       group: "tools",
-      shortcuts: [],
       keywords,
       disabledReason: disabledIfNotAnalyzed,
       run: () => showDrill(session, { page: "practice", node: null, extent: null }),

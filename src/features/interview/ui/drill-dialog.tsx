@@ -5,7 +5,7 @@ import type { DrillContext } from "#src/core/what-if/drill/outage-facts.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
 import { type DrillView, showDrill } from "#src/editor/ui-store/pane-slices.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -31,7 +31,7 @@ export interface DrillPageProps {
 export function DrillDialog({ view }: { readonly view: DrillView }) {
   const session = useSessionCommands();
   const { whatIf, isComplete } = useWhatIf({ needsWhole: true });
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const context = useMemo(() => (report === null ? null : { design, catalog, report }), [design, report]);
   const Page = view.page === "answers" ? AnswersPage : view.page === "checklist" ? ChecklistPage : PracticePage;

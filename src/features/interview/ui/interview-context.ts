@@ -1,6 +1,6 @@
 import { createContext, useContext, useMemo } from "react";
 import { useStore } from "zustand";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { listPaths, type PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
 import type { InterviewLog, InterviewLogState } from "#src/features/interview/state/interview-log.ts";
@@ -37,6 +37,6 @@ export function useInterview(): Pick<InterviewLogState, "recording" | "round"> &
 
 export function usePaths(): readonly PathState[] {
   const { recording, round } = useInterview();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   return useMemo(() => listPaths(recording, design, round), [recording, design, round]);
 }

@@ -1,4 +1,5 @@
 import { useStore } from "zustand";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -9,7 +10,7 @@ import { useInterview } from "./interview-context.ts";
 
 /** Returns the base name for exported files, such as "Short links, Noor". */
 export const exportTitle = (recording: Recording): string =>
-  [recording.question.title, candidateName(recording)].filter(Boolean).join(", ");
+  joinNonEmpty([recording.question.title, candidateName(recording)], ", ");
 
 export function downloadRecording(recording: Recording): void {
   download(fileName(exportTitle(recording), recordingExtension), printRecording(recording));

@@ -6,8 +6,15 @@ import { diffFindings, type EvaluatedState, type FindingDiff } from "#src/core/c
 import { diffDesigns } from "#src/core/design/change.ts";
 import { restoreVersion } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { Result } from "#src/core/util/result.ts";
-import type { AnalysisEngine, Clock, DesignStorage, SavedVersion, StorageError } from "#src/editor/session/ports.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import type {
+  AnalysisEngine,
+  Clock,
+  DesignStorage,
+  SavedVersion,
+  StorageError,
+  StorageResult,
+} from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { formatTimestamp } from "./format-timestamp.ts";
 import { groupSaves, rowKey } from "./group-saves.ts";
@@ -104,7 +111,7 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
     });
   }
 
-  async function read(revision: number): Promise<Result<Design, StorageError>> {
+  async function read(revision: number): Promise<StorageResult<Design>> {
     const cached = cache.get(revision);
     if (cached !== undefined) return { ok: true, value: cached };
     const loaded = await storage.loadSnapshot(designId, revision);
@@ -166,7 +173,7 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
     const loaded = await read(revision);
     const isNeeded = () => getState().selectedRevision === revision;
     if (isClosed || !isNeeded()) return;
-    setState({ earlier: loaded.ok ? loaded.value : null });
+    setState({ earlier: valueOrNull(loaded) });
     compare();
     showOnCanvas();
     if (loaded.ok) await analyzeVersion(revision, loaded.value, isNeeded);
@@ -241,7 +248,7 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
 
   async function designOf(revision: number): Promise<Design | null> {
     const loaded = await read(revision);
-    return loaded.ok ? loaded.value : null;
+    return valueOrNull(loaded);
   }
 
   const unsubscribe = live.onChange(() => {

@@ -1,7 +1,7 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { maxBy, minBy, unique } from "#src/core/util/collections.ts";
+import { idsOf, maxBy, minBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
@@ -129,7 +129,7 @@ function predictImpact(
     given: describeGivens(before, effects, busiest?.id),
     answer: userImpactAnswer(...right),
     worked: `${wasOverloaded ? "The design was already overloaded. " : ""}${overload}${text}`,
-    shows: after.report.nodes.filter(({ saturated }) => saturated).map(({ id }) => id),
+    shows: idsOf(after.report.nodes.filter(({ saturated }) => saturated)),
   });
   if (worst === undefined) return buildPrediction(["nothing"], "No journey is affected.");
   const { was, now } = worst;

@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Endpoint, Entity, Journey } from "#src/core/design/document.ts";
 import { endpointName, entityName, nodeNames } from "#src/core/design/names.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import type { Phase } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { designAfter, lastDesign } from "../recording/replay.ts";
@@ -82,7 +82,7 @@ function checkStores(design: Design, start: Design): Check {
   }
   if ([...design.nodes.keys()].every((id) => start.nodes.has(id)))
     return { isMet: null, evidence: "This is checked after you draw the design.", advice };
-  const at = [...design.nodes.values()].filter((node) => storeFit(node) === "usual").map(({ id }) => id);
+  const at = idsOf([...design.nodes.values()].filter((node) => storeFit(node) === "usual"));
   // A skipped assignment doesn't show that the data model is wrong, if the design has somewhere to put the data.
   if (at.length > 0 && unstored.every((entity) => storeOf(entity) === undefined)) {
     const names = formatNameList(unstored.map(entityName));

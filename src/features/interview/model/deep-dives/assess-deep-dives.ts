@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { segmentWords } from "#src/core/util/intl-text.ts";
 import { hintsTaken, isForfeited } from "../hints/hints.ts";
@@ -106,7 +107,7 @@ type TestAssessment = Omit<Assessment, keyof typeof shared>;
 /** Returns null if no curveball tests the topic. */
 function assessTest(recording: Recording, round: Round, deepDive: DeepDive): TestAssessment | null {
   const thrown = round.curveballs.get(deepDive.curveball ?? "");
-  const curveball = thrown?.curveball ?? recording.question.curveBalls.find(({ id }) => id === deepDive.curveball);
+  const curveball = thrown?.curveball ?? findById(recording.question.curveBalls, deepDive.curveball);
   // A take-home copy has the topic without its test, so the candidate couldn't run it.
   const isWithheld = round.startedDeepDives.some((one) => one.id === deepDive.id && one.curveball === undefined);
   if (curveball === undefined || (isWithheld && thrown === undefined)) return null;

@@ -7,7 +7,7 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
-import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
@@ -101,7 +101,7 @@ export function resolveEffect(
   analyzed: AnalyzedDesign,
   { type, parts, amount, take = "all" }: Effect,
 ): readonly ScenarioEffect[] {
-  const amountField = amount === undefined ? {} : { amount };
+  const amountField = definedFields({ amount });
   if (parts === undefined) return [{ type, ...amountField }];
   const matches = matchNodes(analyzed, parts);
   const utilizations = new Map(matches.map(({ id }) => [id, utilizationOf(analyzed, id)]));

@@ -1,6 +1,6 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { mapValues } from "../questions/map-design.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 
 /**
  * Overrides the rates, SLOs, and consistency of matching journeys with the question's values, and leaves the rest of

@@ -1,5 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import type { TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign, SketchFacts } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -29,7 +30,7 @@ export function checkData(
   const quoted = (journey: string): string => `"${journeyName(drawn, journey)}"`;
   const isHolder = (node: string): boolean => holdsData(drawn, node);
   const patterns = role === undefined ? durableStores : [`@${role}`];
-  const stores = matchNodes(analyzed, patterns).map((node) => node.id);
+  const stores = idsOf(matchNodes(analyzed, patterns));
   const storeName = role === undefined ? "database" : formatPatterns(analyzed, patterns);
   const failure = (at: readonly string[], found: string, advice: string): CheckResult => {
     const cause = flaws.find((flaw) => flaw.cause !== undefined && flaw.nodes.some((node) => at.includes(node)))?.cause;

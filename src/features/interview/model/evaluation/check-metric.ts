@@ -1,6 +1,6 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { QuestionMetricName, TestOfType } from "../questions/question.ts";
@@ -107,7 +107,7 @@ function assumeSyncReplication(analyzed: AnalyzedDesign, parts: readonly string[
       cause: `outage ${single.id}`,
     };
   if (stores.some((node) => userSettings(node)["replication"] === "asynchronous")) return null;
-  const at = stores.map(({ id }) => id);
+  const at = idsOf(stores);
   const names = namesOf(design, at);
   return { holds: true, value: 0, at, found: `No write is lost if replication is synchronous for ${names}` };
 }

@@ -2,7 +2,7 @@ import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
@@ -38,7 +38,7 @@ export function checkNodeCount(
     const at = journey === undefined ? [] : [...findReachedNodes(analyzed, journey, "waited-for")];
     return { holds: minCount === 0, at, found: `${subject} has no ${formatPatterns(analyzed, parts)}` };
   }
-  const at = matches.map(({ id }) => id);
+  const at = idsOf(matches);
   return {
     holds: count >= minCount && count <= (atMost ?? Number.POSITIVE_INFINITY),
     at,

@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { indexById, maxBy } from "#src/core/util/collections.ts";
+import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
@@ -90,7 +90,7 @@ function sizedVerdict({ design, sketch }: AnalyzedDesign, consequence: Consequen
 
 /** Impact that only lasts for the duration of a failover counts as degraded, not as an outage. */
 function verdictFor({ journeys, interruption }: Consequence, id: string): Verdict {
-  const lasting = journeys.find((journey) => journey.id === id);
+  const lasting = findById(journeys, id);
   if (lasting !== undefined) return lasting.verdict;
   return interruption?.journeys.some((journey) => journey.id === id) === true ? "degraded" : "fine";
 }

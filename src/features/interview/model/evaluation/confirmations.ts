@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { findById } from "#src/core/util/collections.ts";
 import type { Role } from "../questions/question.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
@@ -31,7 +32,7 @@ const requiresConfirmation = ({ steps }: Recording): boolean => steps !== undefi
 function tracePath(design: Design, journey: string): JourneySteps | "missing" | "invalid" {
   const routing = traceRouting(design, catalog);
   if (!routing.ok) return "invalid";
-  const flow = routing.value.journeys.find(({ id }) => id === journey)?.flow;
+  const flow = findById(routing.value.journeys, journey)?.flow;
 
   if (flow?.nodes.some((id) => isHandler(design, id)) !== true) return "missing";
   // A database's replica settings add connections that the diagram doesn't have.

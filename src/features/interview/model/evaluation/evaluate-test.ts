@@ -4,6 +4,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import { openHints, openRisks } from "#src/core/risks/open-risks.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
@@ -104,7 +105,7 @@ export function findUnconnectedJourney(analyzed: AnalyzedDesign): string | null 
 function checkSetting({ parts, setting, is }: TestOfType<"setting">, analyzed: AnalyzedDesign): CheckResult {
   const matches = matchNodes(analyzed, parts);
   const holds = matches.every(({ kind, settings = {} }) => catalog.get(kind)?.resolve(settings)[setting] === is);
-  const at = matches.map(({ id }) => id);
+  const at = idsOf(matches);
   if (matches.length === 0) return { holds: false, at, found: "The design has no matching component" };
   return { holds, at, found: `The setting ${holds ? "has" : "doesn't have"} the required value` };
 }

@@ -2,7 +2,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { idsOf, indexById, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -68,7 +68,7 @@ function nodeMetric(
       });
       return {
         value: readings.length === 0 ? null : aggregate(readings.map(({ value }) => value)),
-        sourceIds: readings.map(({ id }) => id),
+        sourceIds: idsOf(readings),
       };
     },
   };

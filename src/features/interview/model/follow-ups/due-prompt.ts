@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { countLockedDeepDives, findCurrentDeepDive, requiredDeepDives } from "../deep-dives/deep-dive-state.ts";
@@ -63,6 +64,9 @@ export function findDuePrompt(
   const elapsedMs =
     round.phase === "break" ? timeInPhase(round, "break", nowMs) : nowMs - (surprises[0]?.atMs ?? nowMs);
   if (canThrow && surprises.length === 1 && elapsedMs >= curveballDelayMs) return "curve-ball";
-  const lastQuestionAtMs = Math.max(...questions.filter(({ asked }) => !isPrediction(asked)).map(({ atMs }) => atMs));
+  const lastQuestionAtMs = maxOf(
+    questions.filter(({ asked }) => !isPrediction(asked)),
+    ({ atMs }) => atMs,
+  );
   return active === null && nowMs >= lastQuestionAtMs + questionIntervalMs ? "question" : null;
 }

@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { appliesAtLevel, type Level, phases } from "../questions/question.ts";
 import { type FollowUpQuestion, isPrepared, probeIdOf } from "../round/follow-up-question.ts";
@@ -25,7 +26,7 @@ export function nextQuestions(
   const last = history.findLast((question) => !isPrediction(question));
   const postponed = [...round.questions.values()]
     .filter((previous) => !isSettled(previous) && previous.asked.id !== round.openQuestion)
-    .flatMap(({ asked }) => due.find(({ id }) => id === asked.id) ?? []);
+    .flatMap(({ asked }) => findById(due, asked.id) ?? []);
   const wasPrepared = last !== undefined && isPrepared(last);
   return [...(wasPrepared ? alternate(generated, prepared) : alternate(prepared, generated)), ...postponed];
 }

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { idSchema, listOf, nonNegative, type Parsed, recordOf } from "#src/core/design/schema-builders.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
@@ -36,7 +36,7 @@ export function readGoals(text: string): readonly Goal[] {
 export const goalId = (goal: Goal): string => ("journey" in goal ? `${goal.type}-${goal.journey}` : goal.type);
 
 export const withGoal = (goals: readonly Goal[], goal: Goal): readonly Goal[] => [
-  ...new Map([...goals, goal].map((one) => [goalId(one), one])).values(),
+  ...keyBy([...goals, goal], goalId).values(),
 ];
 
 function conditionOf(goal: Goal, design: Design): Omit<Condition, "id" | "from"> {

@@ -1,5 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import type { EvaluatedCondition } from "../evaluation/conditions.ts";
 import type { PathState } from "../evaluation/confirmations.ts";
 import type { Evaluation } from "../evaluation/evaluate-design.ts";
@@ -130,6 +130,6 @@ function guidanceForTest(test: Test, question: Question): Guidance | undefined {
 function guidanceForSelectors(parts: readonly string[], { roles = [] }: Question): Guidance | undefined {
   const [shared] = parts
     .map((selector) => selector.replace(/^@/, ""))
-    .flatMap((name) => roles.find(({ id }) => id === name)?.types[0] ?? sharedRoleIds.find((id) => id === name) ?? []);
+    .flatMap((name) => findById(roles, name)?.types[0] ?? sharedRoleIds.find((id) => id === name) ?? []);
   return shared === undefined ? undefined : roleGuidance[shared];
 }

@@ -4,7 +4,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { IncidentSimulation } from "./incident-simulation.ts";
@@ -73,7 +73,7 @@ function candidateFaults(design: Design, baseline: AnalysisReport, surges: reado
   const components = baseline.nodes.filter(
     ({ id, capacityPerSecond }) => syncIds.has(id) && capacityPerSecond !== null,
   );
-  const ids = new Set(components.map(({ id }) => id));
+  const ids = new Set(idsOf(components));
   const nodes = [...design.nodes.values()];
   const zones = nodes.filter(
     ({ id, kind }) =>

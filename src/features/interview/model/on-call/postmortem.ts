@@ -1,7 +1,7 @@
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
@@ -29,9 +29,7 @@ export interface IncidentHistory extends Pick<OnCallView, "readings" | "repairs"
 function affectedNodeIds({ design, fault: { target } }: IncidentHistory): readonly string[] {
   const edge = design.edges.get(target ?? "");
   if (edge !== undefined) return [edge.source, edge.target];
-  return [...design.nodes.values()]
-    .filter((node) => target === undefined || isTargetedBy(design, node, target))
-    .map(({ id }) => id);
+  return idsOf([...design.nodes.values()].filter((node) => target === undefined || isTargetedBy(design, node, target)));
 }
 
 /**

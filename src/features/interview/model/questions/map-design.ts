@@ -1,7 +1,5 @@
-import type { Design, DesignNode, Journey, Table } from "#src/core/design/document.ts";
-
-export const mapValues = <Item>(table: Table<Item>, change: (item: Item) => Item): Map<string, Item> =>
-  new Map([...table].map(([id, item]) => [id, change(item)]));
+import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 
 export function mapNodes(design: Design, change: (node: DesignNode) => DesignNode): Design {
   return { ...design, nodes: mapValues(design.nodes, change) };

@@ -2,7 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile, readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { findById, indexById } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { withJourneyKeywords } from "./journey-keywords.ts";
 import { mapJourneys, mapNodes } from "./map-design.ts";
@@ -72,7 +72,7 @@ export async function loadReferenceDesign({ id, reference }: Question): Promise<
  * `keep` is omitted.
  */
 async function loadTemplateSubset({ template: id, keep }: TemplateSubset): Promise<Design> {
-  const template = templates.find((candidate) => candidate.id === id);
+  const template = findById(templates, id);
   if (template === undefined) throw new Error(`Template ${id} doesn't exist`);
   const read = readDesignFile(await template.load(), kindDirectory);
   if (!read.ok) throw new Error(`Template ${id} can't be read`);

@@ -12,7 +12,7 @@ import {
   ValidationErrorList,
 } from "#src/core/design/file/validation-error.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { openSketch, promptQuestion } from "./prompt-question.ts";
 import { type Question, sharedRoleIds } from "./question.ts";
@@ -58,7 +58,7 @@ function validateContent(question: Question, report: Report): void {
   for (const key of ["title", "asks"] as const)
     if (question[key].trim() === "") report([key], `"${key}" is empty.`, "some text");
   for (const [index, { role, ...flow }] of data.entries()) {
-    if (role !== undefined && ![...roles.map(({ id }) => id), ...sharedRoleIds].includes(role))
+    if (role !== undefined && ![...idsOf(roles), ...sharedRoleIds].includes(role))
       report(["data", index, "role"], `The role ${quote(role)} doesn't exist.`, "the ID of a role or a shared role");
     for (const key of ["producedBy", "neededBy"] as const)
       for (const [position, id] of flow[key].entries())

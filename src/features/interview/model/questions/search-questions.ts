@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 import { lessonGroup, templates } from "#src/io/templates/templates.ts";
 import { type QuestionEntry, questionEntries } from "./question-catalog.ts";
@@ -10,7 +11,7 @@ export interface QuestionMatch {
 
 export const repairGroup = "Find and fix the flaw";
 
-const templateOf = ({ id }: QuestionEntry) => templates.find((template) => template.id === id);
+const templateOf = ({ id }: QuestionEntry) => findById(templates, id);
 
 /** Returns the heading that a question is listed under. */
 export function questionGroup(entry: QuestionEntry): string {

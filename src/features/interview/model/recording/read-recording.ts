@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { applyChange, type Change, type TableChange, tableNames as tables } from "#src/core/design/change.ts";
+import { applyChange, type Change, type TableChange } from "#src/core/design/change.ts";
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
+import { tableNames } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape } from "#src/core/design/file/check-shape.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
@@ -76,8 +77,8 @@ export function validateEventLog(start: Design, events: readonly InterviewEvent[
         "an edit that applies to the previous design",
       );
     design = applyChange(design, event.change);
-    const rows = Object.fromEntries(tables.map((name) => [name, [...design[name].values()]]));
-    records += sumBy(tables, (name) => design[name].size);
+    const rows = Object.fromEntries(tableNames.map((name) => [name, [...design[name].values()]]));
+    records += sumBy(tableNames, (name) => design[name].size);
     if (records > maxRecords)
       return error("exceeds the edit limit for a design of this size.", "fewer edits", "too-large");
     const errors = new ValidationErrorList();
@@ -95,5 +96,5 @@ export function validateEventLog(start: Design, events: readonly InterviewEvent[
 function findConflictingId(design: Design, change: Change): string | undefined {
   const findInTable = (table: Table<unknown>, { records }: TableChange<{ readonly id: string }> = { records: [] }) =>
     records.find(({ id, before, after }) => table.has(id) !== (before !== undefined) || (after?.id ?? id) !== id)?.id;
-  return tables.map((name) => findInTable(design[name], change[name])).find((id) => id !== undefined);
+  return tableNames.map((name) => findInTable(design[name], change[name])).find((id) => id !== undefined);
 }

@@ -3,6 +3,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { buildRecordingText } from "#src/features/backup/model/recording-text.ts";
 import { hasOwnJourneys, type Question } from "../questions/question.ts";
@@ -37,7 +38,7 @@ export const eventKey = ({ by, seq }: InterviewEvent): string => `${by} ${seq}`;
 
 /** Merges event logs. The result doesn't depend on the order or duplication of events. */
 export function mergeEventLogs(...logs: readonly (readonly InterviewEvent[])[]): readonly InterviewEvent[] {
-  const unique = new Map(logs.flat().map((event) => [eventKey(event), event]));
+  const unique = keyBy(logs.flat(), eventKey);
   return [...unique.values()].sort(
     (a, b) => a.atMs - b.atMs || Number(a.by > b.by) - Number(a.by < b.by) || a.seq - b.seq,
   );
@@ -45,7 +46,7 @@ export function mergeEventLogs(...logs: readonly (readonly InterviewEvent[])[]):
 
 /** Returns true if both recordings are of the same interview and have no conflicting events. */
 export function canMergeRecordings(a: Recording, b: Recording): boolean {
-  const known = new Map(a.events.map((event) => [eventKey(event), event]));
+  const known = keyBy(a.events, eventKey);
   return (
     a.startedAt === b.startedAt &&
     sameJson(a.question, b.question) &&

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { withListedCalls } from "#src/core/design/route.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { type Blocks, list, table, text, titled } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
@@ -76,7 +77,7 @@ export function writeAiReview(request: Pick<ReportRequest, "recording" | "analys
 
 /** The text syntax omits a route that inference would find again, but a reader can't infer it. */
 function withEveryRoute(design: Design): Design {
-  const callers = [...new Set([...design.edges.values()].map(({ source }) => source))];
+  const callers = unique([...design.edges.values()].map(({ source }) => source));
   return mapJourneys(design, (journey) =>
     callers.reduce(
       (listed, id) => withListedCalls(listed, id, journeyCallsOf(design, catalog, journey.id, id)),

@@ -5,6 +5,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
 import { withPlacements } from "#src/core/design/placements.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
@@ -49,7 +50,7 @@ function fitDesign(original: Design): Design {
   if (fittedZoomOf(design) >= legibleZoom) return design;
   const rearranged: Design = {
     ...withPlacements(design, gridLayout(design, { isContainer, target })),
-    edges: new Map([...design.edges].map(([id, { route: _, ...edge }]) => [id, edge])),
+    edges: mapValues(design.edges, ({ route: _, ...edge }) => edge),
   };
   return fittedZoomOf(rearranged) > fittedZoomOf(design) ? rearranged : design;
 }

@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { dimensions } from "../questions/question.ts";
 import { candidate, type Recording } from "../recording/recording.ts";
@@ -36,7 +37,7 @@ export function compareRecordings(
       id,
       label: title,
       cells: columns.map((column): Cell => {
-        const one = column.items.find((item) => item.id === id);
+        const one = findById(column.items, id);
         return one === undefined ? { text: "not covered" } : { passed: one.isMet, text: formatCell(one, column) };
       }),
     }));

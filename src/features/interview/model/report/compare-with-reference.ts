@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, findById, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
@@ -66,9 +66,7 @@ export function compareWithReference({ recording, analysis, reference }: Compari
     ? readingOf(analyzeRequest({ design: reference, question, spec })).roles
     : [];
   const named = (question.roles ?? []).map(({ id, name }): RoleComparison => {
-    const [ownIds = [], referenceIds = []] = [ownRoles, referenceRoles].map(
-      (matches) => matches.find((match) => match.id === id)?.nodes,
-    );
+    const [ownIds = [], referenceIds = []] = [ownRoles, referenceRoles].map((matches) => findById(matches, id)?.nodes);
     return {
       name: capitalize(name),
       own: ownIds,

@@ -5,6 +5,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
@@ -91,7 +92,7 @@ export function buildInterviewReport({
     writtenOn,
     blocks: [
       heading(1, title, "top"),
-      lead("subtitle", [candidateName, level, length, writtenOn].filter((content) => content !== "").join(" · ")),
+      lead("subtitle", joinNonEmpty([candidateName, level, length, writtenOn], " · ")),
       ...text(question.asks),
       ...summaryBlocks(summary),
       heading(2, "Final design"),

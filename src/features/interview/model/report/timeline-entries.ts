@@ -1,6 +1,7 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { type Phase, phases } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
@@ -96,7 +97,7 @@ function describeEvent(event: InterviewEvent, recording: Recording, round: Round
     case "bottleneck":
       return { text: event.text, relatedIds: event.nodes };
     case "number": {
-      const { asks, unit } = question.numbers.find(({ id }) => id === event.number) ?? {};
+      const { asks, unit } = findById(question.numbers, event.number) ?? {};
       if (unit === undefined || event.value === null) return null;
       return { text: `${asks}: estimated ${estimateUnitFormats[unit].format(event.value)}` };
     }

@@ -1,4 +1,5 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { Curveball, Question } from "../questions/question.ts";
 import type { EventOf, PromptEventData } from "./events.ts";
 import type { FollowUpQuestion } from "./follow-up-question.ts";
@@ -117,5 +118,5 @@ export function formatRecovery({ curveball, atMs, recoveredAtMs }: ThrownCurveba
     return isResized ? "handled by automatically resizing components for the new load" : "handled without changes";
   const seconds = Math.max(1, Math.round((recoveredAtMs - atMs) / 1000));
   const segments = [seconds >= 60 && `${Math.floor(seconds / 60)} min`, seconds % 60 > 0 && `${seconds % 60} s`];
-  return `recovered after ${segments.filter(Boolean).join(" ")}`;
+  return `recovered after ${joinNonEmpty(segments, " ")}`;
 }

@@ -1,4 +1,4 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { assessApi, assessEntities } from "../data-model/assess-data-model.ts";
 import { assessDeepDives } from "../deep-dives/assess-deep-dives.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
@@ -45,7 +45,7 @@ export function collectItems(recording: Recording, analysis: RecordingAnalysis):
     ...assessEntities(recording, round),
     ...assessApi(recording, round),
     ...assessConditions(recording, round, analysis),
-    ...deepDives.map((item) => ({ ...curveballs.find(({ id }) => id === item.id), ...item })),
+    ...deepDives.map((item) => ({ ...findById(curveballs, item.id), ...item })),
     ...assessFollowUps(recording),
     ...curveballs.filter(({ id }) => !deepDives.some((item) => item.id === id)),
     assessHintUse(recording, round, analysis.isAttempted),

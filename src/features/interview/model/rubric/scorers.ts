@@ -1,4 +1,4 @@
-import { unique } from "#src/core/util/collections.ts";
+import { findById, keyBy, unique } from "#src/core/util/collections.ts";
 import type { Dimension } from "../questions/question.ts";
 import { candidate, type Recording } from "../recording/recording.ts";
 import { type EventOf, eventsOf, type InterviewEvent, isPrivate } from "../round/events.ts";
@@ -18,18 +18,18 @@ export function scorersOf({ people, events }: Pick<Recording, "people" | "events
   return unique([candidate, ...assessmentEvents.map(({ by }) => by)]).map((id, index) => {
     const own = assessmentEvents.filter(({ by }) => by === id);
     const submission = eventsOf(own, "hand-in").at(-1) ?? null;
-    const name = submission?.name || people.find((person) => person.id === id)?.name;
+    const name = submission?.name || findById(people, id)?.name;
     return {
       id,
       name: name || (id === candidate ? "Candidate" : `Interviewer ${index}`),
-      scores: new Map(eventsOf(own, "mark").map((score) => [score.dimension, score])),
+      scores: keyBy(eventsOf(own, "mark"), (score) => score.dimension),
       submission,
     };
   });
 }
 
 export const scorerOf = (recording: Recording, id: string): Scorer =>
-  scorersOf(recording).find((scorer) => scorer.id === id) ?? { id, name: "", scores: new Map(), submission: null };
+  findById(scorersOf(recording), id) ?? { id, name: "", scores: new Map(), submission: null };
 
 /**
  * Filters a recording for one viewer. The candidate can't see private events, and an interviewer can't see other

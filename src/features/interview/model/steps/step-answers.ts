@@ -1,4 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { writeSlos } from "#src/io/text-syntax/write-amounts.ts";
 import { hasOwnJourneys, type Phase } from "../questions/question.ts";
@@ -63,7 +64,7 @@ function listFields(recording: Recording, round: Round, phase: Phase): readonly 
         ...question.numbers.map(({ id, asks, unit }) => {
           const value = round.numbers.get(id)?.value ?? null;
           const result = value === null ? "" : estimateUnitFormats[unit].format(value);
-          return { label: asks, text: [typed(id), result].filter(Boolean).join(" = ") };
+          return { label: asks, text: joinNonEmpty([typed(id), result], " = ") };
         }),
         ...ownJourneys.map(({ id, name = id, ratePerSecond: rate }) => ({
           label: name,

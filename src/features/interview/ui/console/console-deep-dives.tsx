@@ -1,4 +1,5 @@
 import { type ReactElement, useRef, useState } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import {
   deepDiveChecklist,
@@ -27,7 +28,7 @@ export function ConsoleDeepDives(): ReactElement | null {
   const currentId = round.phase === "deepen" ? findCurrentDeepDive(round)?.id : undefined;
   const startCount = round.startedDeepDives.length;
   const viewedId = viewed?.startCount === startCount ? viewed.id : currentId;
-  const deepDive = deepDives.find(({ id }) => id === viewedId) ?? deepDives[0];
+  const deepDive = findById(deepDives, viewedId) ?? deepDives[0];
   if (deepDive === undefined) return null;
   const step = deepDiveStep(deepDive.id);
   const isCurrent = deepDive.id === currentId;

@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from "react";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { findDesignHints } from "#src/features/interview/model/hints/design-hints.ts";
@@ -42,7 +42,7 @@ export function ConsoleStep(): ReactElement {
 }
 
 function StepView({ phase }: { readonly phase: Phase }): ReactElement {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const { question } = useInterview().recording;
   const { answer } = question;
   switch (phase) {

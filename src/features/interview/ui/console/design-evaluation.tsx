@@ -8,7 +8,7 @@ import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import type { ComponentSize } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import { CheckList, conditionRows } from "../condition-results.tsx";
 import { CorrectionButton } from "../design-step/correction-button.tsx";
@@ -58,7 +58,7 @@ const countSettings = ["instances", "minInstances", "members", "shards", "replic
 
 /** Lists the counts that the candidate set, because the cards of a large diagram have no text at the fitted zoom. */
 function InstanceCounts({ sizes }: { readonly sizes: readonly ComponentSize[] }): ReactElement {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const counts = [...design.nodes.values()].flatMap((node) => {
     const kind = catalog.get(node.kind);
     const isSet = countSettings.some((name) => node.settings?.[name] !== undefined && !isGuessed(node, name));

@@ -3,7 +3,7 @@ import { endpointName, entityName } from "#src/core/design/names.ts";
 import { serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import { ServerField } from "#src/editor/shared/data-model/endpoint-editor.tsx";
 import { StoreField } from "#src/editor/shared/data-model/entity-editor.tsx";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { StepSection } from "../step-parts/step-section.tsx";
 import styles from "./data-model.module.css";
 
@@ -16,7 +16,7 @@ export function PendingStoreAssignments(): ReactElement | null {
 
 /** Like `ServerAssignments`, this appears once the diagram has a component to assign. */
 export function StoreAssignments(): ReactElement | null {
-  const { entities, nodes } = useSession(({ design }) => design);
+  const { entities, nodes } = useDesign();
   // A design can keep all of its data in a service's memory.
   const hasCandidate = [...nodes.values()].some((node) => storeFit(node) === "usual" || serverFit(node) === "usual");
   if (entities.size === 0 || !hasCandidate) return null;
@@ -33,7 +33,7 @@ export function StoreAssignments(): ReactElement | null {
 }
 
 export function ServerAssignments(): ReactElement | null {
-  const { endpoints, nodes } = useSession(({ design }) => design);
+  const { endpoints, nodes } = useDesign();
   if (endpoints.size === 0 || [...nodes.values()].every((node) => serverFit(node) === "impossible")) return null;
   return (
     <StepSection title="What serves each endpoint?" note="Not scored">

@@ -1,5 +1,6 @@
 import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { awaitsPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
@@ -64,7 +65,7 @@ function DeepDiveTest({ deepDive }: { readonly deepDive: DeepDive }): ReactEleme
   const { log, recording, round } = useInterview();
   const [hasFailedToStart, setHasFailedToStart] = useState(false);
   const thrown = round.curveballs.get(deepDive.curveball ?? "");
-  const curveball = thrown?.curveball ?? recording.question.curveBalls.find(({ id }) => id === deepDive.curveball);
+  const curveball = thrown?.curveball ?? findById(recording.question.curveBalls, deepDive.curveball);
   if (curveball === undefined || (round.isLed && thrown === undefined))
     return isDeepDiveLocked(round, deepDive.id) ? null : (
       <HelpText>If your choice changes the design, update the diagram before you lock.</HelpText>

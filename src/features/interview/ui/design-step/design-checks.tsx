@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { locateProblem } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
@@ -54,7 +54,7 @@ export function DesignChecks({ isPendingOnly = false, children }: DesignChecksPr
 function DiagramError(): ReactElement | null {
   const session = useSessionCommands();
   const problem = useSession(({ analysisProblems }) => analysisProblems[0]);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   if (problem === undefined) return null;
   const location = locateProblem(design, problem.path);
   return (

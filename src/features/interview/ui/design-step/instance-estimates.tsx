@@ -2,7 +2,7 @@ import { type ReactElement, useState } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import {
   instanceQuestionId,
   maxInstanceQuestions,
@@ -23,7 +23,7 @@ import { StatusIcon } from "./path-list.tsx";
 export function InstanceEstimates(): ReactElement | null {
   const { interviewer } = useCandidateSession();
   const { log, round } = useInterview();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const { evaluation } = useEvaluation();
   const [loadingNode, setLoadingNode] = useState<string | null>(null);
   const isComplete = usePaths().every(({ status }) => status === "confirmed");

@@ -5,7 +5,7 @@ import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import {
@@ -77,7 +77,7 @@ export function PathList({ paths }: { readonly paths: readonly PathState[] }): R
 
 /** Names a route's components in call order, sync before async. */
 export function RouteText({ path }: PathState): ReactElement | null {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const ids = new Set([...(path?.stepByNode.keys() ?? []), ...(path?.nodeIds ?? [])]);
   for (const { source } of design.journeys.values()) ids.delete(source);
   return path && <span translate="no">{nodeNames(design, [...ids]).join(", ")}</span>;

@@ -2,7 +2,7 @@ import { type ReactElement, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { candidatesForRole } from "#src/features/interview/model/evaluation/roles/match-roles.ts";
@@ -21,7 +21,7 @@ interface RoleQuestionsProps {
  */
 export function RoleQuestions({ showsAnswers = false }: RoleQuestionsProps): ReactElement | null {
   const { log, recording, round } = useInterview();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const roles = useEvaluation().evaluation?.roles ?? [];
   // A field stays after it's answered, because each arrow key in it is an answer.
   const [touchedIds, setTouchedIds] = useState<readonly string[]>([]);

@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { findOffRoute, joinRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -18,7 +18,7 @@ const reveal = (element: HTMLElement | null): void =>
 export function UnusedConnections(): ReactElement | null {
   const log = useLog();
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const unused = findOffRoute(design);
   if (unused.nodeIds.length + unused.connections.length === 0) return null;
 

@@ -1,6 +1,6 @@
 import { type SubmitEvent, useEffect, useRef, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import type { Goal } from "#src/features/interview/model/goals/goals.ts";
@@ -25,7 +25,7 @@ const amountFields: Readonly<Record<Goal["type"], { label: string; unit: Estimat
   };
 
 export function GoalForm({ onAdd, onCancel }: { readonly onAdd: (goal: Goal) => void; readonly onCancel: () => void }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const [type, setType] = useState<Goal["type"]>("carries");
   const [selectedJourney, setSelectedJourney] = useState("");
   const [typed, setTyped] = useState<string | null>(null);

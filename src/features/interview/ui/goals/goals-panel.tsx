@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { withoutImages } from "#src/core/design/images.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import {
   describeGoalGap,
@@ -96,7 +96,7 @@ interface GoalResultsProps {
 }
 
 function GoalResults({ evaluator, goals, onRemove }: GoalResultsProps) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const peakRate = useSession(({ report }) => (report === null ? 0 : peakRateOf(report)));
   const { evaluation, failure } = useStore(evaluator.store);
   const rows = goalsToQuestion(design, goals).expects.flatMap(({ says }, index) => {

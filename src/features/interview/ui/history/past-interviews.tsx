@@ -1,5 +1,6 @@
 import { Trash2 } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
+import { idsOf } from "#src/core/util/collections.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
@@ -29,7 +30,7 @@ export function PastInterviews({ interviews, hrefOf, onCompare, onRemove, childr
   const selected = interviews.map(({ recording }) => recording).filter(({ id }) => checkedIds.includes(id));
   function compare(): void {
     const error = findComparisonError(selected);
-    if (error === null) onCompare(selected.map(({ id }) => id).toReversed());
+    if (error === null) onCompare(idsOf(selected).toReversed());
     else showToast({ message: error });
   }
   async function remove({ recording }: StoredInterview): Promise<void> {

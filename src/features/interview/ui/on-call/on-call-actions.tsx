@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { catalog } from "#library/catalog.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -21,7 +21,7 @@ import styles from "./on-call.module.css";
 /** Shows the metric checks and mitigations for the component or connection selected here or on the canvas. */
 export function OnCallActions({ onCall, view }: { readonly onCall: OnCall; readonly view: OnCallView }) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const selected = useSession(({ selectedNodes, selectedEdges }) => [...selectedNodes, ...selectedEdges][0]);
   const isBusy = useStore(onCall.store, ({ pendingAction }) => pendingAction !== null);
   const options = useMemo(() => {

@@ -2,7 +2,7 @@ import { Pause, Play } from "lucide-react";
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { formatPercent } from "#src/core/util/format.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { formatClockTime, maxExerciseMs } from "#src/features/interview/model/on-call/on-call-types.ts";
@@ -27,7 +27,6 @@ export function OnCallBar({ onCall, onNewIncident, onLeave }: OnCallBarProps) {
       group: "view",
       shortcuts: ["Shift+R"],
       isIrreversible: true,
-      disabledReason: alwaysEnabled,
       run: () => onCall.perform({ type: "give-up" }),
     }),
     [onCall],

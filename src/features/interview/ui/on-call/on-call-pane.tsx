@@ -4,7 +4,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { nodeNotesSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Sparkline } from "#src/editor/widgets/charts/sparkline.tsx";
 import { onCallMetricDisplays } from "#src/features/interview/model/on-call/metric-readings.ts";
 import {
@@ -75,7 +75,7 @@ function PostmortemView({ postmortem: { headline, sections, nodeIds } }: { reado
 const chart = { width: 140, height: 36 };
 
 function UserImpact({ view }: { readonly view: OnCallView }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   return (
     <section>
       <h3>User impact since 0:00</h3>
@@ -112,7 +112,7 @@ function UserImpact({ view }: { readonly view: OnCallView }) {
 }
 
 function ActivityLog({ view: { readings, repairs, disabledIds, postmortem } }: { readonly view: OnCallView }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   // Memoize by content, because each tick creates new objects.
   const labelsJson = JSON.stringify([
     ...readings.map(({ nodeId, label }) => [nodeId, label]),

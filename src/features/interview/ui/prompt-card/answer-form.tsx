@@ -1,5 +1,6 @@
 import { type SubmitEvent, useId, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
@@ -22,7 +23,7 @@ export function AnswerForm({ question: { text, answer } }: { readonly question: 
     if (answer.type === "words") return inputText.trim();
     if (answer.type === "choice") return selected.length === 0 ? null : selected.toSorted((a, other) => a - other);
     const parsed = parseEstimate(inputText, answer.unit);
-    return parsed.ok ? parsed.value : null;
+    return valueOrNull(parsed);
   }
 
   function onAnswer(value: CandidateAnswer): void {

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { errorMessageOf } from "#src/core/util/result.ts";
+import { errorMessageOf, valueOrNull } from "#src/core/util/result.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { showPrintPage } from "#src/editor/shared/print-preview.ts";
@@ -51,7 +51,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     try {
       const logos = showLogos.isOn() ? await importLogos() : undefined;
       const compared = await review.compareWithReference();
-      const comparison = compared.ok ? compared.value : null;
+      const comparison = valueOrNull(compared);
       const report = await review.engine.call("report", {
         recording: exported,
         analysis,

@@ -2,7 +2,7 @@ import { Ellipsis } from "lucide-react";
 import { useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useActions, useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -50,7 +50,6 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
       name,
       group: "design",
       shortcuts,
-      disabledReason: alwaysEnabled,
       run: () => void (async () => run())().catch((error: Error) => session.notify("problem", `${error.message}.`)),
     });
     function openSnapshot(): Promise<void> {

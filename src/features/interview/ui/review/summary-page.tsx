@@ -1,6 +1,6 @@
 import { ListChecks, MapPin, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, findById, idsOf } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -34,7 +34,7 @@ function listSelections({ criteria, areas, nextSteps, items }: InterviewSummary)
   const ofItems = (id: string, title: string, some: readonly ReviewItem[]): Selection => ({
     id,
     title,
-    itemIds: some.toSorted(descending((item) => Number(item.isMet === false))).map((item) => item.id),
+    itemIds: idsOf(some.toSorted(descending((item) => Number(item.isMet === false)))),
     at: [],
   });
   const inSameSteps = (some: readonly ReviewItem[]) =>
@@ -76,7 +76,7 @@ export function SummaryPage({
     selectedId: selection?.id ?? null,
     onSelect(id) {
       opener.current = document.activeElement;
-      setSelection(id === selection?.id ? null : (listSelections(summary).find((one) => one.id === id) ?? null));
+      setSelection(id === selection?.id ? null : (findById(listSelections(summary), id) ?? null));
     },
   };
   function close(): void {
@@ -119,7 +119,7 @@ export function SummaryPage({
           <ItemsByStep
             key={selection?.id}
             showsAnswers={selection?.id === checklistsId}
-            items={itemIds.flatMap((id) => summary.items.find((item) => item.id === id) ?? [])}
+            items={itemIds.flatMap((id) => findById(summary.items, id) ?? [])}
           />
         )}
         <div className={styles["diagram"]} hidden={itemIds !== null}>

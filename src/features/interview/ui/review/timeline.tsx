@@ -3,7 +3,7 @@ import { memo, type PointerEvent, type RefObject, useEffect, useMemo, useRef } f
 import { useStore } from "zustand";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -32,9 +32,7 @@ function timelineActions(review: Review): readonly Action[] {
     id: `timeline-${id}`,
     name,
     group: "view",
-    shortcuts: [],
     browserShortcuts,
-    disabledReason: alwaysEnabled,
     run,
   }));
 }

@@ -4,7 +4,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
-import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import type { EventOf } from "#src/features/interview/model/round/events.ts";
@@ -22,7 +22,7 @@ export const nextNoteId = ({ store, by }: InterviewLog): string =>
 export function NoteInput({ atMs }: { readonly atMs: number }) {
   const log = useLog();
   const field = useRef<HTMLInputElement>(null);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const selectedIds = [...useSession((state) => state.selectedNodes)].filter((id) => design.nodes.has(id));
   useRegisteredActions(
     useMemo((): readonly Action[] => {

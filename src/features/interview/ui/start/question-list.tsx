@@ -1,6 +1,6 @@
 import { FolderOpen } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
-import { unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
@@ -53,7 +53,7 @@ export function QuestionList({ selectedId, attemptedIds, imported, onSelect, onO
     <label key={id} className={styles["entry"]}>
       <input type="radio" name="question" checked={selectedId === id} onChange={() => onSelect(id)} />
       <strong>{title}</strong>
-      <span>{[subtitle, attemptedIds.has(id) ? "attempted" : ""].filter((text) => text !== "").join(" · ")}</span>
+      <span>{joinNonEmpty([subtitle, attemptedIds.has(id) ? "attempted" : ""], " · ")}</span>
     </label>
   );
   function search(text: string): void {

@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -87,7 +88,7 @@ export function StartDialog({
     return asks === "" ? null : { ...promptQuestion(title.trim() || titleOf(asks), asks), ...openSketch };
   }, [title, prompt]);
   const question = selectedId === importedQuestionId ? imported : selectedId === "" ? typed : loaded;
-  const entry = question ?? questionEntries.find(({ id }) => id === selectedId);
+  const entry = question ?? findById(questionEntries, selectedId);
   const supportedLevels = entry?.levels ?? levels;
   const level = nearestLevel(preferences.level, supportedLevels);
   const { minutes } = preferences;

@@ -6,7 +6,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { EndpointEditor } from "#src/editor/shared/data-model/endpoint-editor.tsx";
 import { EntityEditor } from "#src/editor/shared/data-model/entity-editor.tsx";
 import { type RecordNoun, useAddFieldDraft } from "#src/editor/shared/data-model/use-add-field-draft.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import {
   assessApi,
   assessEntities,
@@ -26,7 +26,7 @@ export function EntitiesStep(): ReactElement {
   const { recording, round } = useInterview();
   const { editor, canLock } = useLockGuard("entity");
   // The recording lags behind edits by up to a second.
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const isLocked = round.locked.has("entities");
   return (
     <>

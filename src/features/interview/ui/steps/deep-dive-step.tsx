@@ -1,4 +1,5 @@
 import { type ReactElement, useRef } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import {
   countLockedDeepDives,
@@ -22,7 +23,7 @@ export function DeepDiveStep(): ReactElement {
   const heading = useRef<HTMLHeadingElement>(null);
   const deepDives = deepDivesOf(recording.question);
   if (deepDives.length === 0) return <WithoutTopics />;
-  const current = deepDives.find(({ id }) => id === findCurrentDeepDive(round)?.id);
+  const current = findById(deepDives, findCurrentDeepDive(round)?.id);
   const remaining = requiredDeepDives(recording.question) - countLockedDeepDives(recording.question, round);
   const unlocked = deepDives.filter(({ id }) => !isDeepDiveLocked(round, id));
 

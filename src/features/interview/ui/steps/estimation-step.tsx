@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactElement, useRef } from "react";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { phaseAfter } from "#src/features/interview/model/round/phases.ts";
@@ -38,9 +39,7 @@ export function EstimationStep({ ownJourneys }: StepProps): ReactElement {
     }));
     const invalidIndex = estimates.findIndex(({ parsed }) => !parsed.ok);
     if (invalidIndex !== -1) fields.current?.querySelectorAll("input")[invalidIndex]?.focus();
-    else
-      for (const { id, parsed } of estimates)
-        log.add({ type: "number", number: id, value: parsed.ok ? parsed.value : null });
+    else for (const { id, parsed } of estimates) log.add({ type: "number", number: id, value: valueOrNull(parsed) });
     return invalidIndex === -1;
   }
 

@@ -4,7 +4,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { confirmPathEvent, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -58,7 +58,7 @@ export function FinishButton({ isPrimary = false }: { readonly isPrimary?: boole
 /** Offers a last chance to confirm paths and roles. It lists each path in full, because a dialog covers the canvas. */
 function FinishChecks(): ReactElement {
   const log = useLog();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const paths = usePaths();
   const pending = paths.filter(needsConfirmation);
   const missing = paths.flatMap(({ journey, status }) =>

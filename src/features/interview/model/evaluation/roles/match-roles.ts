@@ -9,7 +9,7 @@ import {
   hasPurposeInName,
   statesOtherPurpose,
 } from "#src/core/inference/names/role-hints.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { Role, SharedRoleId } from "../../questions/question.ts";
 import { categoryOf, isIn, nodesOf } from "../node-queries.ts";
@@ -19,7 +19,7 @@ import { fillsAny } from "./shared-roles.ts";
 /** Returns the IDs of the nodes whose type lets them fill the role. */
 export function candidatesForRole(design: Design, { types, namedTypes = [] }: Role): readonly string[] {
   const all = [...types, ...namedTypes];
-  return [...design.nodes.values()].filter((node) => fillsAny(design, node, all)).map(({ id }) => id);
+  return idsOf([...design.nodes.values()].filter((node) => fillsAny(design, node, all)));
 }
 
 /** Returns the nodes that the diagram assigns to the role: by their names, or else by their connections' labels. */
@@ -49,7 +49,7 @@ export function matchRoles(context: RoleContext): readonly RoleMatch[] {
     const { likeliest, others, isUnclear } = rankCandidates(context, role);
     const confirmed = new Map(Object.entries(context.confirmations?.roles ?? {})).get(role.id);
     const nodes = confirmed?.filter((id) => context.design.nodes.has(id)) ?? likeliest;
-    const offRoute = nodes.length > 0 || confirmed ? [] : namedForRole(context.design, role).map(({ id }) => id);
+    const offRoute = nodes.length > 0 || confirmed ? [] : idsOf(namedForRole(context.design, role));
     return {
       ...(offRoute.length > 0 && { offRoute }),
       id: role.id,
@@ -74,7 +74,7 @@ function rankCandidates(
 ): { readonly likeliest: readonly string[]; readonly others: readonly string[]; readonly isUnclear: boolean } {
   const candidates = candidatesForRole(design, role).filter((id) => !unneededIds.has(id));
   const rank = (nodes: readonly DesignNode[], isUnclear: boolean) => {
-    const likeliest = nodes.map(({ id }) => id);
+    const likeliest = idsOf(nodes);
     return { likeliest, others: candidates.filter((id) => !likeliest.includes(id)), isUnclear };
   };
   const rolePaths = paths.filter(({ journey }) => role.journeys?.includes(journey) ?? true);
@@ -95,7 +95,7 @@ function rankCandidates(
     (role.types.includes("connection-holder") && fillsAny(design, node, ["connection-holder"])) ||
     !statesOtherPurpose(node, subject);
 
-  const taken = new Set(roles.flatMap((other) => namedForRole(design, other)).map(({ id }) => id));
+  const taken = new Set(idsOf(roles.flatMap((other) => namedForRole(design, other))));
   const free = nodesOf(design, candidates).filter((node) => !taken.has(node.id) && isFree(node));
   const usesOf = ({ id }: DesignNode): number =>
     rolePaths.filter(({ nodes, laterNodes }) => nodes.includes(id) || laterNodes.includes(id)).length;

@@ -9,9 +9,8 @@ import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { compareNames, isNamedLike } from "#src/core/inference/names/role-hints.ts";
-import { definedFields, indexById, unique } from "#src/core/util/collections.ts";
+import { definedFields, indexById, mapValues, unique } from "#src/core/util/collections.ts";
 import { isRoutesOnly } from "#src/io/text-syntax/implied-calls.ts";
-import { mapValues } from "../../questions/map-design.ts";
 import { categoryOf } from "../node-queries.ts";
 
 /**

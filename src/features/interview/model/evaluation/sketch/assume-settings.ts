@@ -4,7 +4,8 @@ import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/c
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { mapNodes, mapValues } from "../../questions/map-design.ts";
+import { mapValues } from "#src/core/util/collections.ts";
+import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf, isIn } from "../node-queries.ts";
 import { fillsAny, hasReplica, isDistributedDatabase, isPartitioned } from "../roles/shared-roles.ts";
 import type { JourneyPath } from "../sketch-reading.ts";

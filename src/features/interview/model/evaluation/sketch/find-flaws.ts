@@ -5,6 +5,7 @@ import { edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { hasOwnJourneys, type Question } from "../../questions/question.ts";
 import { categoryOf, isIn, namesOf, nodesOf } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
@@ -107,7 +108,7 @@ function findSeveralDatabases(design: Design, { journey, nodes, edges }: Journey
       );
     // Databases of one type are shards or copies, and named ones store different data.
     if (new Set(stores.filter((node) => !hasPurpose(design, node)).map(({ kind }) => kind)).size < 2) return [];
-    const ids = stores.map(({ id }) => id);
+    const ids = idsOf(stores);
     const [name, callerName] = [`"${journeyName(design, journey)}"`, nodeName(design, caller)];
     return [
       {

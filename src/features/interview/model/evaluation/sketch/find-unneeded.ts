@@ -2,7 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { hasPurpose, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
 import type { Question, SharedRoleId } from "../../questions/question.ts";
 import { categoryOf, sourcesOf } from "../node-queries.ts";
@@ -39,7 +39,7 @@ export function findUnneeded(
   confirmations?: Confirmations,
 ): readonly UnneededComponent[] {
   const assigned = new Set([
-    ...(question.roles ?? []).flatMap((role) => namedForRole(design, role)).map(({ id }) => id),
+    ...idsOf((question.roles ?? []).flatMap((role) => namedForRole(design, role))),
     ...Object.values(confirmations?.roles ?? {}).flat(),
   ]);
   const components = [...design.nodes.values()].filter(

@@ -1,6 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
-import { mapValues } from "../../questions/map-design.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 
 /** A router only picks a target and never sees a miss, so its call "on miss" moves to the cache next to it. */

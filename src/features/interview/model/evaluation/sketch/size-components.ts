@@ -8,6 +8,7 @@ import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf } from "../node-queries.ts";
@@ -60,7 +61,7 @@ export function offeredLoads(design: Design): ReadonlyMap<string, { perSecond: n
   for (const { node, index, quotas = [] } of variant.compiled.resolved.nodes) {
     const station = variant.compiled.stationOfNode[index] ?? -1;
     const perSecond = variant.prepared.unthrottled.arrivals[station] ?? 0;
-    const utilization = Math.max(byStation[station] ?? 0, ...quotas.map((quota) => perSecond / maxRateOf(quota)));
+    const utilization = maxOf(quotas, (quota) => perSecond / maxRateOf(quota), byStation[station] ?? 0);
     const id = ownerId(node.id);
     if (utilization >= (result.get(id)?.utilization ?? 0)) result.set(id, { perSecond, utilization });
   }

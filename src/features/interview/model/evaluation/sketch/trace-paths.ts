@@ -3,7 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, idsOf, unique } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { Confirmations, JourneyPath } from "../sketch-reading.ts";
 import { isJob, spreadFrom } from "./data-movement.ts";
@@ -17,7 +17,7 @@ export function tracePaths(
   const routing = traceRouting(design, catalog);
   if (!routing.ok) return null;
   const routes = journeyIds.flatMap((journey) => {
-    const flow = routing.value.journeys.find(({ id }) => id === journey)?.flow;
+    const flow = findById(routing.value.journeys, journey)?.flow;
     if (flow === undefined) return [];
     const steps = flow.steps.toSorted((a, b) => a.position - b.position);
     const nodes = unique(steps.flatMap(({ node }) => [ownerId(node), ...originsOf(design, node)]));
@@ -29,7 +29,7 @@ export function tracePaths(
     for (const { target, drawnOnly } of [...later].flatMap((id) => edgesFrom(design, id)))
       if (drawnOnly === true && !isIn(design, target, "source")) later.add(target);
     const isConfirmed = confirmations?.journeys.includes(journey) ?? true;
-    return [{ journey, nodes, laterNodes: [...later], edges: edges.map(({ id }) => id), isConfirmed }];
+    return [{ journey, nodes, laterNodes: [...later], edges: idsOf(edges), isConfirmed }];
   });
   return routes.map((route) => {
     if (design.journeys.get(route.journey)?.operation !== "write") return route;

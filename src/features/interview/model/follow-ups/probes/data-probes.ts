@@ -1,6 +1,6 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { findById, unique } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -101,7 +101,7 @@ export const readAfterWriteProbe: Probe = {
     analyzed.report.data.journeys.flatMap(({ id, offered, sources, keepsConsistency }): ProbeResults => {
       const { design, report } = analyzed;
       const stores = new Set(report.data.stores.map(({ node }) => node));
-      const path = connectedJourneys(analyzed).find((journey) => journey.id === id)?.breakdown ?? [];
+      const path = findById(connectedJourneys(analyzed), id)?.breakdown ?? [];
       if (sources.length === 0 && !path.some(({ node }) => stores.has(node))) return [];
       // A sketch shows its caches, but not the quorums and write policies that decide the exact guarantee.
       const isSketch = analyzed.sketch !== null;

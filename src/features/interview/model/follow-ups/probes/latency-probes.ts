@@ -1,5 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import {
@@ -63,8 +63,8 @@ export const slowDependencyProbe: Probe = {
     const name = (id: string) => nodeName(analyzed.design, id);
     const nodes = loadedNodes(after).toSorted((a, b) => b.demandUtilization - a.demandUtilization);
     const saturatedNodes = nodes.filter(({ saturated }) => saturated);
-    const right = saturatedNodes.map(({ id }) => id);
-    const answer = buildNodeChoice(analyzed, [target, ...nodes.map(({ id }) => id)], right, {
+    const right = idsOf(saturatedNodes);
+    const answer = buildNodeChoice(analyzed, [target, ...idsOf(nodes)], right, {
       many: true,
       none: "None",
     });

@@ -1,7 +1,7 @@
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
@@ -15,7 +15,7 @@ import { buildNodeChoice, handlesPeakLoad, loadedNodes, type Probe, type ProbeRe
 /** Lists node IDs in the order that they saturate, followed by the nodes that never do. */
 const nodesBySaturationLoad = (analyzed: AnalyzedDesign): readonly string[] => [
   ...analyzed.report.breakingLoads.map(({ node }) => node),
-  ...loadedNodes(analyzed).map(({ id }) => id),
+  ...idsOf(loadedNodes(analyzed)),
 ];
 
 export const bottleneckProbe: Probe = {
@@ -92,7 +92,7 @@ export const requestRateProbe: Probe = {
   phase: "draw",
   generate(analyzed) {
     const { design, report } = analyzed;
-    const overloaded = new Set(report.nodes.filter(({ saturated }) => saturated).map(({ id }) => id));
+    const overloaded = new Set(idsOf(report.nodes.filter(({ saturated }) => saturated)));
     const hasOverloadedCaller = (id: string) =>
       [...design.edges.values()].some(({ source, target }) => target === id && overloaded.has(source));
     return loadedNodes(analyzed)

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { buildDrill, stepTitles } from "#src/core/what-if/drill/drill.ts";
@@ -33,7 +34,7 @@ function rankedOutagesOf(analyzed: AnalyzedDesign): readonly Consequence[] {
   const known = rankedOutages.get(analyzed);
   if (known !== undefined || !servesAllJourneys(analyzed)) return known ?? [];
   const outages = analyzed.outages((outage) => followsFromDiagram(analyzed, outage));
-  const busy = new Set(loadedNodes(analyzed).map(({ id }) => id));
+  const busy = new Set(idsOf(loadedNodes(analyzed)));
   const ranked = (outages.lostBefore.length > 0 ? [] : rankOutages(analyzed.design, outages))
     .map(({ consequence }) => consequence)
     .filter(({ loss }) => (loss.scope === "zone" ? (loss.withoutZones ?? []).length === 0 : busy.has(loss.target)));
@@ -164,7 +165,7 @@ export const downtimeProbe: Probe = {
     const right = singles
       .filter(({ shareOfDowntime }) => shareOfDowntime >= 0.9 * worst.shareOfDowntime)
       .flatMap(({ nodes }) => nodes);
-    const ranked = [...singles.flatMap(({ nodes }) => nodes), ...loadedNodes(analyzed).map(({ id }) => id)];
+    const ranked = [...singles.flatMap(({ nodes }) => nodes), ...idsOf(loadedNodes(analyzed))];
     const answer = buildNodeChoice(analyzed, ranked, right);
     if (answer === null) return [];
     const minutes = formatNumber(worst.shareOfDowntime * downtimeMinutesPerYear, { digits: 2 });
