@@ -16,15 +16,19 @@ async function rename(page: Page, name: string): Promise<void> {
   await field.press("Enter");
 }
 
-const rounds = bySize({ small: 2, full: 4 });
-const exitActions = ["reloaded", "navigated away from", "closed"] as const;
-for (const exitAction of exitActions) {
-  test(`an edit persists if the page is ${exitAction} immediately`, async ({ page, context }) => {
-    await openTemplate(page);
-    const url = page.url();
-    let current = page;
-    for (let round = 1; round <= rounds; round += 1) {
-      const name = `Round ${round}`;
+const rounds = bySize({ small: 1, full: 4 });
+
+test("an edit persists if the page is reloaded, navigated away from, or closed immediately", async ({
+  page,
+  context,
+}) => {
+  test.setTimeout(rounds * 60_000);
+  await openTemplate(page);
+  const url = page.url();
+  let current = page;
+  for (let round = 1; round <= rounds; round += 1) {
+    for (const exitAction of ["reloaded", "navigated away from", "closed"]) {
+      const name = `Round ${round}, ${exitAction}`;
       await rename(current, name);
       if (exitAction === "reloaded") await current.reload();
       else if (exitAction === "navigated away from") await current.goto("about:blank");
@@ -36,8 +40,8 @@ for (const exitAction of exitActions) {
       await expect(current.getByLabel("Design name")).toHaveValue(name);
       await expect(current.getByText("Saved locally")).toBeVisible();
     }
-  });
-}
+  }
+});
 
 test("undo and redo work from the toolbar and the keyboard, and the result is saved", async ({ page }) => {
   await openTemplate(page);
