@@ -51,7 +51,7 @@ export function reportContextOf(
     report: withOfferedFixes(report, full ? offeredFixes(state, report) : {}),
     actions: topActions(state, report),
     curve: runToEnd(loadCurve(analysis, charted)),
-    answers: run("Answering saved questions", answerSaved(state)),
+    answers: run("Answering saved questions", answerSaved(state, full)),
     scalingPlan:
       scalingOmission(state) === null
         ? unwrapOrThrow(run("Designs tried for the scaling plan", planScaling(design, catalog)))

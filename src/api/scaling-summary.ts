@@ -40,7 +40,7 @@ export function scalingFieldsOf(plan: ScalingPlan): ScalingSteps {
   return {
     steps: plan.steps.map((step) => {
       const { title, bottleneck } = describeStep(step, plan);
-      const { startingDesign: _start, ...fields } = step;
+      const { drafts: _drafts, ...fields } = step;
       return {
         ...fields,
         bottleneck: step.bottleneck && { ...step.bottleneck, description: bottleneck ?? "" },
@@ -97,7 +97,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
     return [
       ...heading,
       ...formatFact("Load", `${text.loadRange} peak${isDated ? `, needed ${text.date}` : ""}`),
-      ...formatFact(step.bottleneck?.type === "cost" ? "Reason" : "Bottleneck", text.bottleneck),
+      ...formatFact("Bottleneck", text.bottleneck),
       ...formatFact("Changes", ...text.changes, describeGrowth(step)),
       ...formatFact("Cost", text.cost, index === firstOverBudget ? text.overBudget : null),
       ...formatFact(

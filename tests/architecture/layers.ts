@@ -24,8 +24,9 @@ export const coreModules: readonly (readonly string[])[] = [
   ["results"],
   ["component-api"],
   ["compile"],
-  ["inference", "metrics", "sizing"],
+  ["inference", "metrics"],
   ["what-if"],
+  ["remedies"],
   ["assumptions", "calibration", "risks", "transient"],
   ["analysis", "appearance", "uncertainty"],
   ["editing"],
@@ -83,7 +84,7 @@ export const layers: readonly Layer[] = [
   {
     name: "derived",
     files:
-      /^src\/core\/(?:metrics|sizing|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
+      /^src\/core\/(?:metrics|remedies|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

@@ -101,7 +101,7 @@ test("sharding helps a write-only load, but a cache and replicas don't", () => {
   expect(formatExperimentHeadline(design, best(design, "cache"))).toBe(
     "Adding a cache in front of db doesn't suit this design",
   );
-  expect(explainExperiment(best(design, "cache"))).toMatch(/^100% of calls to db are writes/);
+  expect(explainExperiment(best(design, "cache"))).toMatch(/^100% of the operations on db are writes/);
 });
 
 test("sharding is premature until the load grows", () => {

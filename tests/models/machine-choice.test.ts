@@ -8,7 +8,7 @@ import { hostingsOf, machinesFor } from "#src/core/component-api/deployment/host
 import { largerMachines } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
-import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
+import { machineSettingsFor, machineSizes } from "#src/core/remedies/machine-size.ts";
 import { readGraph } from "#src/io/formats/terraform/read-graph.ts";
 import { buildImport } from "#src/io/import/build-import.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

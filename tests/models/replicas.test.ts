@@ -216,12 +216,12 @@ describe("a drawn replica of a sharded database", () => {
   });
 
   it.each([
-    [5000, 200, "Use 3 replicas per shard"],
-    [2000, 2700, "Use 7 shards"],
+    [5000, 200, /^Run 3 .* per shard of /],
+    [2000, 2700, /^Move \w+ to 4 vCPUs/],
   ])("fixes %d reads/s and %d writes/s with: %s", (reads, writes, title) => {
     for (const text of Object.values(pairOf(1, {}, reads, writes))) {
       const fix = present(reportOf(text).report.risks.find(({ rule }) => rule === "structure.saturated")?.fix);
-      expect(fix.title).toBe(title);
+      expect(fix.title).toMatch(title);
       expect(Math.max(...reportAfter(text, fix.edit).nodes.map((node) => node.offeredUtilization))).toBeLessThan(0.7);
     }
   });

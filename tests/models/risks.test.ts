@@ -256,7 +256,7 @@ describe("risks", () => {
     expect(risks(guarded({ ...serves(20), queueLimit: 1 }), "node.rejects")).toHaveLength(1);
   });
 
-  it("structure.saturated suggests shards instead of instances for an overloaded primary", () => {
+  it("structure.saturated suggests another product instead of instances for a single-threaded primary", () => {
     const overloaded: DesignText = {
       nodes: [client, ["db", "relational-database", serves(1)]],
       edges: [["client", "db"]],
@@ -264,7 +264,7 @@ describe("risks", () => {
     };
     const [risk] = risks(overloaded, "structure.saturated");
     expect(risk?.response).not.toContain("instances");
-    expect(risk?.prevention).toContain("shards for writes");
+    expect(risk?.prevention).toContain("Move to a database server");
     expect(risk?.fix).toBeNull();
   });
 

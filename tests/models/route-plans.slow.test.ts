@@ -6,9 +6,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { applyMoveTo } from "#src/core/planning/scaling/moves/apply-move.ts";
-import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
-import { MoveContext, recordsPerSecond } from "#src/core/sizing/move-context.ts";
+import { RemedyContext, recordsPerSecond } from "#src/core/remedies/remedy-context.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { designWithoutNode } from "#src/core/what-if/remove-node.ts";
@@ -18,6 +16,7 @@ import { templateDesign } from "../support/io/sample-designs.ts";
 import { withListedCallers } from "../support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sampleOf } from "../support/sample-size.ts";
+import { applyMove, movesOf } from "./scaling/offers.ts";
 
 function variantOf(design: Design): Variant {
   const variant = evaluateVariant({ design, catalog });
@@ -29,8 +28,8 @@ function variantOf(design: Design): Variant {
 function metricsOf(design: Design | null | undefined): readonly string[] | null {
   const variant = design && evaluateVariant({ design, catalog }, {}, 0.01);
   if (!variant) return null;
-  const { compiled, prepared, analysis, solution } = variant;
-  const context = new MoveContext(compiled, prepared);
+  const { compiled, analysis, solution } = variant;
+  const context = new RemedyContext(variant);
   return [
     ...compiled.resolved.nodes.map(
       (node) => `${node.node.id} ${Math.fround(recordsPerSecond(context.flowsAt(node)))}/s`,
@@ -102,11 +101,11 @@ describe.each([
 
   test("each scaling move has the same effect", async () => {
     const { plain, routed } = await versions();
-    const { moves } = findMoves(plain.compiled, plain.prepared);
-    expect.soft(findMoves(routed.compiled, routed.prepared).moves).toEqual(moves);
+    const moves = movesOf(plain.design);
+    expect.soft(movesOf(routed.design)).toEqual(moves);
     for (const move of moves) {
-      const changed = applyMoveTo(routed, move);
-      expect.soft(metricsOf(changed), JSON.stringify(move)).toEqual(metricsOf(applyMoveTo(plain, move)));
+      const changed = applyMove(routed.design, move);
+      expect.soft(metricsOf(changed), JSON.stringify(move)).toEqual(metricsOf(applyMove(plain.design, move)));
       if (changed !== null) expect(readDesignFile(printDesignFile(changed), kinds).ok).toBe(true);
     }
   });

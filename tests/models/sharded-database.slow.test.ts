@@ -157,10 +157,10 @@ describe("advice for a sharded database", () => {
   });
 
   it.each([
-    ["db", { shards: 2 }, "Use 5 shards"],
-    ["db/replicas", { replicasPerShard: 2, readFrom: "replicas" }, "Use 6 replicas"],
+    ["db", { shards: 2 }, "Run 2 read replicas per shard of db"],
+    ["db/replicas", { replicasPerShard: 2, readFrom: "replicas" }, "Run 5 read replicas of db"],
   ])("brings an overloaded %s to the utilization target", (id, settings, title) => {
-    const text = database(settings, 2850, 150);
+    const text = database(settings, 2350, 150);
     const risk = reportOf(text).report.risks.find(({ rule }) => rule === "structure.saturated");
     expect(risk).toMatchObject({ nodes: ["db"], fix: { title } });
     expect(named(reportAfter(text, risk?.fix?.edit ?? {}).nodes, id).offeredUtilization).toBeLessThanOrEqual(0.7);

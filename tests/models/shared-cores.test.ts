@@ -84,7 +84,7 @@ describe("components that share a machine's cores", () => {
     const risk = overloaded.report.risks.find(
       ({ rule, nodes }) => rule === "structure.saturated" && nodes[0] === "box",
     );
-    expect(risk?.prevention).toContain("the cores");
+    expect(risk?.prevention).toMatch(/^Move box to \d+ vCPUs/);
     const { consequences } = whatIf(reportOf(machine(4, 400)).analysis, catalog, { load: 1, withSpared: true });
     expect(consequences.find(({ loss }) => loss.target === "db")?.verdict).toBe("lost");
     // The machine is a boundary that never fails, so it has no outage to analyze even though it has cores.

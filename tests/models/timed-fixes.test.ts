@@ -82,15 +82,18 @@ test("raises an autoscaling maximum and starts the instances early", () => {
     api: { capacityPerSecond: 100, maxInstances: 4, targetUtilization: 0.5 },
   });
   expect(titlesOf(verified(design, spike(8)))).toEqual([
-    "Raise the autoscaling maximum of API from 4 to 16",
+    "Raise the autoscaling maximum of API to 16",
     "Scale API from 2 to at least 16 instances ahead of time",
   ]);
 });
 
-test("reshards a database only if its largest machine is too small", () => {
+test("adds replicas to a database only if its largest machine is too small", () => {
   const design = designOf("users 5000/s -> api x2000 -> postgres", { postgresql: { cpusPerInstance: 8 } });
-  expect(titlesOf(verified(design, spike(10)))).toEqual([expect.stringMatching(/^Move PostgreSQL from 8 vCPUs/)]);
-  expect(titlesOf(verified(design, spike(150)))).toEqual([expect.stringMatching(/^Reshard PostgreSQL from 1 to/)]);
+  expect(titlesOf(verified(design, spike(10)))).toEqual([expect.stringMatching(/^Move PostgreSQL to \d+ vCPUs/)]);
+  expect(titlesOf(verified(design, spike(150)))).toEqual([
+    "Move PostgreSQL to 96 vCPUs",
+    "Run 2 read replicas of PostgreSQL",
+  ]);
 });
 
 test.each(realisticDesigns.filter(({ id }) => ["food", "crypto-exchange"].includes(id)))(

@@ -7,7 +7,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { groupMoves } from "#src/core/planning/scaling/describe-step.ts";
-import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
+import { updateNode } from "#src/core/remedies/graph-edits.ts";
 import { isSinglePoint } from "#src/core/risks/listed-risks.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import { sum } from "#src/core/util/collections.ts";

@@ -6,7 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { InstancePlan, PlanOptions } from "#src/core/planning/instances/instance-plan.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
+import { updateNode } from "#src/core/remedies/graph-edits.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type DesignText, serves } from "../models/design-reports.ts";
 import { randomDesign } from "../models/random-designs.ts";

@@ -12,13 +12,13 @@ import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import type { InstancePlan, PlannedChange } from "#src/core/planning/instances/instance-plan.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
-import type { Fix } from "#src/core/results/finding.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { VariantBudget } from "#src/core/what-if/variant.ts";
 
@@ -125,39 +125,31 @@ function settingsForCount(design: Design, id: string, count: number): Settings {
   return node && kind ? instanceCountSettings(node, kind, count) : { instances: count };
 }
 
-/** A placeholder for the component names in a title. No rule's text contains it. */
-const slot = "\0";
-
-interface FixGroup {
-  readonly topic: string;
-  readonly subjects: Set<string>;
-  readonly edits: Map<string, DesignEdit>;
-  readonly risks: Risk[];
-}
-
-/** Combines fixes that differ only in their component, such as a standby for each of two databases. */
+/** Combines the fixes that differ only in their component, such as a standby for each of two databases. */
 function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal[] {
-  const groups = new Map<string, FixGroup>();
-  for (const risk of risks) {
-    if (risk.fix === null) continue;
-    const { pattern, subjects } = splitTitle(design, risk.fix);
-    const topic = topicOf(risk.fix.edit, impactMetricOf(risk)?.name);
-    const group = getOrCreate(groups, pattern, () => ({
-      topic,
-      subjects: new Set<string>(),
-      edits: new Map(),
-      risks: [],
-    }));
-    for (const subject of subjects) group.subjects.add(subject);
-    group.edits.set(JSON.stringify(risk.fix.edit), risk.fix.edit);
-    group.risks.push(risk);
-  }
-  return [...groups].map(([pattern, group]) => ({
-    title: pattern.replace(slot, () => formatNameList([...group.subjects], 2)),
-    topic: group.topic,
-    edits: [...group.edits.values()],
-    risks: group.risks,
-  }));
+  const fixed = risks.flatMap((risk) => (risk.fix === null ? [] : { risk, ...risk.fix }));
+  return [...groupBy(fixed, ({ action, title }) => action ?? title).values()].map((group) => {
+    const { risk, action, title, edit } = required(group[0], "fix");
+    const edits = [...new Map(group.map((fix) => [JSON.stringify(fix.edit), fix.edit])).values()];
+    const namesOf = (ids: readonly string[]): string[] => unique(ids.map((id) => nodeName(design, ownerId(id))));
+    const nodes = namesOf(edits.flatMap(({ nodeSettings = {} }) => Object.keys(nodeSettings)));
+    const calls = edits.flatMap(({ edgeSettings, edgeTargets, newEdges = [] }) => [
+      ...Object.keys({ ...edgeSettings, ...edgeTargets }).flatMap((id) => design.edges.get(id) ?? []),
+      ...newEdges,
+    ]);
+    const callees = namesOf(calls.map(({ target }) => target).filter((id) => design.nodes.has(id)));
+    const subjects = formatNameList(nodes.length > 0 ? nodes : callees, 2);
+    const isNamed = [...nodes, ...callees, ...namesOf(calls.map(({ source }) => source))].some((name) =>
+      title.includes(name),
+    );
+    const link = nodes.length > 0 ? "for" : title.endsWith(" calls") ? "to" : "for calls to";
+    return {
+      title: action ? `${action} ${subjects}` : isNamed || subjects === "" ? title : `${title} ${link} ${subjects}`,
+      topic: topicOf(edit, impactMetricOf(risk)?.name),
+      edits,
+      risks: group.map((fix) => fix.risk),
+    };
+  });
 }
 
 function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {
@@ -165,25 +157,6 @@ function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal
     Object.keys(values).map((key) => (key === "minInstances" ? "instances" : key)),
   );
   return [goal, ...new Set([...settings, ...newNodes.map(({ kind }) => kind)].sort())].join(" ");
-}
-
-/** Separates a fix's title from the name in it. A title without one gets the names of what the fix changes. */
-function splitTitle(design: Design, { title, edit }: Fix): { pattern: string; subjects: readonly string[] } {
-  const nodeIds = Object.keys(edit.nodeSettings ?? {});
-  const edgeIds = [...Object.keys(edit.edgeSettings ?? {}), ...Object.keys(edit.edgeTargets ?? {})];
-  const edges = [...edgeIds.flatMap((id) => design.edges.get(id) ?? []), ...(edit.newEdges ?? [])];
-  const namesOf = (ids: readonly string[]) => unique(ids.map((id) => nodeName(design, ownerId(id))));
-  const callees = namesOf(edges.map(({ target }) => target).filter((id) => design.nodes.has(id)));
-  const known = [...namesOf(nodeIds), ...callees, ...namesOf(edges.map(({ source }) => source))];
-  const padded = `${title} `;
-  const name = known.find((candidate) => padded.includes(` ${candidate} `));
-  if (name !== undefined) {
-    const start = padded.lastIndexOf(` ${name} `) + 1;
-    return { pattern: title.slice(0, start) + slot + title.slice(start + name.length), subjects: [name] };
-  }
-  if (nodeIds.length > 0) return { pattern: `${title} for ${slot}`, subjects: namesOf(nodeIds) };
-  const suffix = title.endsWith(" calls") ? ` to ${slot}` : ` for calls to ${slot}`;
-  return { pattern: callees.length === 0 ? title : title + suffix, subjects: callees };
 }
 
 function redundancyProposals(design: Design, { outages }: AnalysisReport): readonly Proposal[] {

@@ -47,6 +47,8 @@ export interface OutageImpact {
 export interface Fix {
   /** An imperative label: "Add a standby". */
   readonly title: string;
+  /** The title without its component, if the same fix suits several: "Add a standby to". */
+  readonly action?: string;
   readonly edit: DesignEdit;
   /** Describes what the fix improves. Set only if the risk remains in the analysis of the fixed design. */
   readonly mitigation?: string;

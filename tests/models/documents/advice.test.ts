@@ -16,7 +16,7 @@ it.each([
       directDesign([["db", "relational-database", serves(8, 8, more)]], { operation: "write", ratePerSecond }),
       rule,
     );
-    expect(risk?.prevention).toMatch(/Scale up first.*shards for writes. Scale up from 8 to 32 vCPUs/);
+    expect(risk?.prevention).toMatch(/^Move db to 32 vCPUs to keep utilization below 70%/);
     expect(risk?.response).not.toMatch(/instance/);
     expect(risk?.fix?.edit.nodeSettings?.["db"]).toMatchObject({ concurrency: 32, capacityPerSecond: 4000 });
   },

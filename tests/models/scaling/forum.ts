@@ -1,12 +1,7 @@
 import { expect } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { proposeMove } from "#src/core/planning/scaling/moves/propose-move.ts";
-import type { Move } from "#src/core/sizing/move.ts";
-import { MoveContext } from "#src/core/sizing/move-context.ts";
 
 export function unwrap<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
   return outcome.ok ? outcome.value : expect.unreachable(JSON.stringify(outcome));
@@ -37,11 +32,4 @@ export function forum({ read = {}, write = {}, db = {}, app = {} } = {}): Design
     ],
   };
   return unwrap(readDesignFile(JSON.stringify(file), kindDirectory));
-}
-
-/** Describes a move that `findMoves` offers for this design. Throws for any other move. */
-export function describeMove(compiled: CompiledDesign, prepared: PreparedModel, move: Move) {
-  const proposal = proposeMove(new MoveContext(compiled, prepared), move);
-  if (proposal === null || typeof proposal === "string") throw new Error(`${move.type} doesn't apply to ${move.node}`);
-  return proposal.describe();
 }

@@ -2,21 +2,19 @@ import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
-import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
-import { entryOf, storesReachedFrom } from "#src/core/sizing/data-access.ts";
-import { machineSizes } from "#src/core/sizing/machine-size.ts";
-import type { Move } from "#src/core/sizing/move.ts";
-import { MoveContext } from "#src/core/sizing/move-context.ts";
+import { entryOf, storesReachedFrom } from "#src/core/remedies/data-access.ts";
+import { isRemedy } from "#src/core/remedies/remedy.ts";
+import { fixOf } from "#src/core/remedies/remedy-fix.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { describeMove } from "./forum.ts";
+import { applyMove, contextOf, type Move, movesOf, offerOf } from "./offers.ts";
 
 function unwrap<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
   return outcome.ok ? outcome.value : expect.unreachable(JSON.stringify(outcome));
@@ -43,19 +41,23 @@ function expectSameRates(actual: ReadonlyMap<string, number>, expected: Readonly
 
 function checkMove(design: Design, move: Move): void {
   const label = `${move.type} ${move.node}`;
-  const { compiled, prepared } = analyze(design);
+  const context = contextOf(design);
+  const { compiled } = context;
   const node = compiled.resolved.nodeById.get(move.node) ?? expect.unreachable(label);
-  const vcpus = move.type === "larger-machine" ? machineSizes(node)[1] : undefined;
-  const changed = applyMove(design, catalog, move, vcpus) ?? expect.unreachable(label);
+  const changed = applyMove(design, move) ?? expect.unreachable(label);
   const records = { nodes: [...changed.nodes.values()], edges: [...changed.edges.values()] };
   unwrap(upsertRecords(design, { records: { ...records, journeys: [], annotations: [] }, kinds: kindDirectory }));
-  expect(JSON.stringify(describeMove(compiled, prepared, move)), label).not.toMatch(/undefined|NaN|null/);
+  const offer = offerOf(context, move);
+  const remedy = isRemedy(offer) ? offer : expect.unreachable(label);
+  expect([remedy.title, remedy.tradeOff, remedy.assumptions].join(), label).not.toMatch(/undefined|NaN|null/);
+  const edited = unwrap(applyEdit(design, { edit: fixOf(context.design, remedy).edit, kinds: kindDirectory }));
+  expectSameRates(storeRates(edited), storeRates(changed), `${label}, as one edit`);
 
   expectSameRates(storeRates(inferTraffic(changed)), storeRates(changed), `${label}, after inference`);
-  if (move.type !== "larger-machine") expect.soft(applyMove(changed, catalog, move), `${label} twice`).toBeNull();
+  if (move.type !== "larger-machine") expect.soft(applyMove(changed, move), `${label} twice`).toBeNull();
 
   // A move in front of a router also relieves the database's peers, and a cache also relieves its replicas.
-  const entry = entryOf(new MoveContext(compiled, prepared), node);
+  const entry = entryOf(context, node);
   const peers = [node, ...(storesReachedFrom(compiled.resolved, entry) ?? [])];
   const own = new Set(
     peers.flatMap((peer) => [peer, ...replicasOf(compiled.resolved, peer)]).map((each) => each.node.id),
@@ -68,16 +70,11 @@ function checkMove(design: Design, move: Move): void {
   };
   // A cache's replicas change its hit ratio, so redundancy can affect other components.
   if (move.type === "redundancy") return;
-  if (move.type === "queue" || move.type === "pooler") expect.soft(ratio("arrivalsPerSecond"), label).toBeCloseTo(1, 2);
+  if (move.type === "pooler") expect.soft(ratio("arrivalsPerSecond"), label).toBeCloseTo(1, 2);
   else expect.soft(ratio(move.type === "cdn" ? "arrivalsPerSecond" : "demandUtilization"), label).toBeLessThan(1);
   if (move.type === "cdn") return;
   const others = [...storeRates(design)].filter(([id]) => !own.has(ownerId(id)));
   expectSameRates(storeRates(changed), new Map(others), label);
-}
-
-function movesOf(design: Design): readonly Move[] {
-  const { compiled, prepared } = analyze(design);
-  return findMoves(compiled, prepared).moves;
 }
 
 const sketches = [
@@ -105,9 +102,8 @@ test.each(sampleOf(sketches, 4))("each move in the sketch %j is valid and reliev
 test.each(sampleOf(sketches, 8))("two moves in the sketch %j give the same traffic in either order", (text) => {
   const design = sketchFrom(text);
   const moves = movesOf(design).filter(({ type }) => type !== "larger-machine" && type !== "redundancy");
-  // A move that the first one includes, such as a queue after batching, changes nothing.
   const apply = (...ordered: readonly Move[]) =>
-    ordered.reduce((changed, move) => applyMove(changed, catalog, move) ?? changed, design);
+    ordered.reduce((changed, move) => applyMove(changed, move) ?? changed, design);
   for (const [index, first] of moves.entries()) {
     for (const second of moves.slice(index + 1)) {
       const [forward, backward] = [apply(first, second), apply(second, first)];

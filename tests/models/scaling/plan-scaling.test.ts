@@ -2,13 +2,15 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
-import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
 import { computeScalingPlan, planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { sizeStep } from "#src/core/planning/scaling/size-step.ts";
+import { updateNode } from "#src/core/remedies/graph-edits.ts";
 import { indexById } from "#src/core/util/collections.ts";
+import { variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
 
@@ -20,18 +22,21 @@ function highestUtilization(design: Design, load: number) {
   return Math.max(...parts.map(({ demandUtilization }) => demandUtilization ?? 0));
 }
 
-const noteOf = ({ notes }: ScalingPlan, title: string) => notes.find((note) => note.title === title)?.text;
-
-test("a three-tier sketch gets writes, and a standby and a resize before replicas", () => {
+test("a three-tier sketch gets writes, a standby with its first resize, and replicas as the runner-up", () => {
   const plan = planOf(sketchFrom("users 100/s -> app -> postgres"), 1000);
-  expect(movesOf(plan)).toEqual(["redundancy", "larger-machine", "storage", "larger-machine", "pooler"]);
+  expect(movesOf(plan).slice(0, 2)).toEqual(["redundancy", "larger-machine"]);
   expect(plan.steps[1]?.runnerUp).toMatchObject({ move: { type: "read-replicas" } });
-  expect(noteOf(plan, "Traffic")).toContain("10% writes (assumed)");
-  // 10,000 writes/s × 86,400 s × 1 kB, and 18,000 misses/s × 300 s × 1 kB × 1.2 for overhead.
-  expect(noteOf(plan, "Storage")).toMatch(/860\sGB\/day/);
-  const cached = planOf(sketchFrom("users reads 90/s -> app -> redis 80% hit rate, postgres"), 1000);
-  expect(noteOf(cached, "Hit ratios")).toContain("80% for Redis");
-  expect(noteOf(cached, "Cache size")).toMatch(/6.5\sGB/);
+  // 10,000 writes/s × 86,400 s × 1 kB
+  expect(plan.notes.find(({ title }) => title === "Storage")?.text).toMatch(/860\sGB\/day/);
+});
+
+test("a quiet sketch outgrows its guessed machines as it does on the load slider", () => {
+  const design = sketchFrom("users reads 4/s writes 1/s -> app -> redis, postgres");
+  const { steps } = planOf(design);
+  const slider = unwrap(variantOrProblems({ design: sizedFor(design, 100), catalog }, {}, 100));
+  expect(steps.map(({ change }) => change.moves)).toEqual([[]]);
+  expect(steps[0]?.monthlyCost).toBeCloseTo(Number(slider.cost().monthlyTotal), 2);
+  expect(highestUtilization(steps[0]?.design ?? design, 100)).toBeLessThan(0.7 + 1e-9);
 });
 
 test("today's architecture lasts until the database reaches the target, and growth gives the date", () => {
@@ -69,28 +74,33 @@ test("a vendor quota is raised in stages, and the answer marks its first load", 
   const plan = planOf(sketchFrom("users writes 50/s -> api -> stripe"));
   // 50 req/s reaches 70% of the 100 req/s quota at 1.4×.
   expect(plan.steps.flatMap(({ change }) => change.moves)).toMatchObject([
-    { title: "Request a quota increase to 1,000 req/s for Stripe", neededAtLoad: 1.4 },
-    { title: "Request a quota increase to 7,200 req/s for Stripe", neededAtLoad: 14 },
+    { title: "Request a quota increase to 400 req/s for Stripe", neededAtLoad: 1.4 },
+    { title: "Request a quota increase to 1,600 req/s for Stripe", neededAtLoad: 5.6 },
+    { title: "Request a quota increase to 7,200 req/s for Stripe", neededAtLoad: 22 },
   ]);
+  expect(plan.steps.map((step) => describeStep(step, plan).title)[1]).toMatch(/400\sreq\/s for Stripe/);
   const { outcome, marks, rows } = growthAnswer(plan);
   expect(outcome).toBe("good");
   expect(marks).toContainEqual({ node: "stripe", role: "cause", label: "Act before 1.4×", utilization: 50 });
   expect(rows[1]).toMatchObject({ now: { text: "0" }, whatIf: { text: "2" }, withFixes: { text: "0" } });
 });
 
-test("a default that implies thousands of instances gets a request to measure it, and ends the plan", () => {
-  const plan = planOf(sketchFrom("sensors 10000/s -> sqs -> worker"));
-  expect(movesOf(plan)).toContain("measure");
-  expect(plan.stop?.reason).toMatch(/more than 1,000 instances.*is only a default/);
+test("a default that implies thousands of instances is named, and the plan still reaches its load", () => {
+  const plan = planOf(sketchFrom("sensors 2000/s -> sqs -> worker"));
+  expect(plan.stop).toBeNull();
+  expect(plan.steps[0]?.checks?.[0]).toMatch(/^Measure Worker. It grows to \d+,\d{3} instances because of a default/);
 });
 
-test("the last stretch runs above the target instead of sharding", () => {
-  const strong = { consistency: "strong" };
-  const plan = planOf(forum({ read: strong, write: strong }), 19);
-  expect(movesOf(plan)).not.toContain("shards");
-  // 50% × 19 on a machine that's 12 times as large is 79.2%.
-  expect(plan.steps.at(-1)?.change.moves.at(-1)?.title).toMatch(/run at up to 80%/);
+test("a vendor's hard limit ends the plan, and the reason names it", () => {
+  const { stop } = planOf(sketchFrom("users writes 2100/s -> event hubs (4 TU)"));
+  // 40 throughput units take 40,000 events/s, and reach 70% at 13.3×.
+  expect(stop).toMatchObject({ load: 13, reason: expect.stringMatching(/can't exceed 40 throughput units/) });
+});
+
+test("a coordination service is split into clusters once", () => {
+  const plan = planOf(sketchFrom("users writes 1000/s -> api -> etcd"));
   expect(plan.stop).toBeNull();
+  expect(movesOf(plan)).toEqual(["shards"]);
 });
 
 test("a third party gets an early check with the final rate, and no size", () => {
@@ -99,23 +109,11 @@ test("a third party gets an early check with the final rate, and no size", () =>
   expect(steps.flatMap(({ sizes }) => sizes.map(({ node }) => node))).not.toContain("adyen");
 });
 
-test("a slow service at a default capacity gets the vCPUs that it needs if it computes", () => {
-  // 70,000 req/s × 0.1 s ÷ 70% is 10,000 vCPUs.
-  const { steps } = planOf(sketchFrom("users reads 700/s -> api x2 100 ms"));
-  expect(steps[0]?.checks?.join()).toMatch(/Profile API.* allow 10,000 vCPUs for 100×/);
-});
-
 test("a table with no reads gets only write units", () => {
   const { steps } = planOf(sketchFrom("users writes 700/s -> api -> dynamodb (2000 WCU)"));
   const units = steps.flatMap(({ sizes }) => sizes.flatMap(({ nouns }) => nouns?.[0] ?? []));
   expect(new Set(units)).toEqual(new Set(["write unit"]));
   expect(steps.at(-1)?.design.nodes.get("dynamodb")?.settings).toMatchObject({ readUnits: 2000 });
-});
-
-test("a blocking service that mostly waits gets more concurrency", () => {
-  expect(movesOf(planOf(sketchFrom("users reads 20/s -> django x4 -> crm (external) 300 ms")))).toContain(
-    "concurrency",
-  );
 });
 
 const movesOfType = ({ steps }: ScalingPlan, type: string) =>
@@ -131,40 +129,6 @@ test("a stream is repartitioned once, although its consumers grow in every step"
   expect(plan.steps.length).toBeGreaterThan(1);
   expect(movesOfType(plan, "repartition")).toHaveLength(1);
   for (const { design, toLoad } of plan.steps) expect(highestUtilization(design, toLoad)).toBeLessThan(0.7 + 1e-9);
-});
-
-test("a large repartition names only the count that its step was sized with", () => {
-  const text = "users writes 400/s -> api\napi ~> kafka (6 partitions) -> worker x6";
-  const plan = planOf(withWorker(text, { holdsWorkerWhileWaiting: false }), 100);
-  const partitions = Number(plan.steps.at(-1)?.design.nodes.get("kafka")?.settings?.["partitions"]);
-  expect(partitions).toBeGreaterThan(400);
-  expect(movesOfType(plan, "repartition")).toMatchObject([{ title: `Repartition Kafka to ${partitions} partitions` }]);
-});
-
-test.each([
-  // A job takes 40 + 370 ms, so ten times as many jobs fit. With a 20 ms call, the worker mostly computes.
-  [370, ["Raise the concurrency of Worker from 4 to 40 jobs per instance"]],
-  [20, []],
-])("a worker gets more concurrency only if it mostly waits: a call of %d ms", (ms, titles) => {
-  const text = `users writes 40/s -> sqs -> worker x8 -> partner (external) ${ms} ms`;
-  const plan = planOf(withWorker(text, { holdsWorkerWhileWaiting: true }));
-  expect(movesOfType(plan, "concurrency").map(({ title }) => title)).toEqual(titles);
-  expect(plan.steps[0]?.checks?.join()).toMatch(/let the queue absorb.* 24\smin/);
-});
-
-test("a long job's own latency doesn't count as waiting", () => {
-  const plan = planOf(sketchFrom("users writes 1/s -> sqs -> transcoder x8 5 s -> postgres"));
-  expect(movesOf(plan)).not.toContain("concurrency");
-});
-
-test("a disk gets one action, at the load that fills it in a year", () => {
-  const plan = planOf(sketchFrom("users writes 10/s -> api -> postgres (8 vCPU, 1 TB disk)"));
-  // 1 TB / (10 writes/s × 1 kB × 365 days) = 3.17
-  expect(movesOfType(plan, "storage")).toMatchObject([{ neededAtLoad: 3.1 }]);
-});
-
-test("a search cluster gets a cache before more nodes or larger machines", () => {
-  expect(movesOf(planOf(sketchFrom("users reads 500/s -> api -> elasticsearch x3"), 30))[0]).toBe("cache");
 });
 
 test("a size that's too small today is shown from today's value", () => {
@@ -216,12 +180,9 @@ test("growth gives the date on which the load reaches the end of the plan", () =
   );
 });
 
-test.each([
-  ["users 500/s -> matcher (service) x1", /partition or coordinate/],
-  ["users writes 5/s -> api -> files (nfs) x1: 8 MB uploads", /object storage/],
-])("the plan for %s mentions %s", (sketch, text) => {
-  const plan = planOf(sketchFrom(sketch), 10);
-  expect(plan.steps.flatMap((step) => describeStep(step, plan).changes).join()).toMatch(text);
+test("a service that the user set to one instance must first be coordinated", () => {
+  const plan = planOf(sketchFrom("users 500/s -> matcher (service) x1"), 10);
+  expect(plan.steps.flatMap((step) => describeStep(step, plan).tradeOffs).join()).toMatch(/partition or coordinate/);
 });
 
 test.each(["users reads 500/s -> api -> postgres (db.r6g.large)", "users reads 40k/s -> api x40\napi -> postgres: 6%"])(

@@ -4,8 +4,9 @@ import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts"
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
+import { isSelfManaged } from "#src/core/remedies/data-access.ts";
+import { currentMachineSize } from "#src/core/remedies/machine-size.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { currentMachineSize } from "#src/core/sizing/machine-size.ts";
 import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -33,7 +34,8 @@ test.each(cases)(
   ({ open }) => {
     const plan = unwrap(computeScalingPlan(open(), catalog));
     const steps = plan.steps.filter(({ change }) => change.type !== "review-slo");
-    expect(steps.length).toBeLessThanOrEqual(7);
+    expect(steps.length).toBeLessThanOrEqual(5);
+    expect(plan.stop?.reason ?? "can't exceed").toMatch(/can't exceed|only its vendor can raise/);
     let before = solve(open(), 1);
     for (const { design, fromLoad, toLoad, change, monthlyCost } of steps) {
       const after = solve(design, toLoad);
@@ -71,7 +73,9 @@ test.each(cases)(
       before = after;
     }
     const listed = plan.notes.find(({ title }) => title === "Redundancy")?.text;
-    for (const id of singlePointsOf(before)) expect(listed).toContain(nodeName(before.design, id));
+    for (const id of singlePointsOf(before))
+      if (isSelfManaged(before.compiled.resolved.nodeById.get(id) ?? expect.unreachable(id)))
+        expect(listed).toContain(nodeName(before.design, id));
   },
   120_000,
 );

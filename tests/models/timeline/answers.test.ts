@@ -43,7 +43,7 @@ test("a CPU limit that a spike doesn't reach doesn't slow a blocking caller", ()
 
 test("a fix says why it adds more instances than the load needs", () => {
   const { fixes } = answerOf(twoServices({ ...serves(100), instances: 2, zones: 2 }, serves(9000)), spike(2.05, 7200));
-  expect(fixes[0]?.title).toBe("Scale api from 2 to 6 instances");
+  expect(fixes[0]?.title).toBe("Run 6 instances of api");
   expect(fixes[0]?.detail).toContain("spare capacity for a zone failure");
 });
 

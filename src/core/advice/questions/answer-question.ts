@@ -1,6 +1,8 @@
+import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
-import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import type { AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -8,21 +10,26 @@ import { answerCombinations } from "./answer-combinations.ts";
 import { answerSwap } from "./answer-swap.ts";
 import { answerTimed } from "./answer-timed.ts";
 import { growthAnswer } from "./growth-answer.ts";
+import { describeWorsenedAnswers } from "./worsened-answers.ts";
 
 /** Answers a question at the load of the state's report, or for growth, from peak load. It yields often, so that the caller can cancel. */
 export function* answerQuestion(
   state: SolvedState,
   question: WhatIfQuestion,
+  showsFixDetails = true,
 ): Generator<Progress, Result<WhatIfAnswer, Problem>> {
+  function* finish(answer: Result<WhatIfAnswer, Problem>): Generator<Progress, Result<WhatIfAnswer, Problem>> {
+    return answer.ok && showsFixDetails ? succeed(yield* withWarnings(state, answer.value)) : answer;
+  }
   yield { done: 0, total: null };
   switch (question.type) {
     case "combinations":
-      return yield* answerCombinations(state, question);
+      return yield* finish(yield* answerCombinations(state, question));
     case "swap":
       return yield* answerSwap(state, question);
     case "spike":
     case "failure":
-      return yield* answerTimed(state, question);
+      return yield* finish(yield* answerTimed(state, question));
     case "growth": {
       const plan = yield* planScaling(state.design, state.catalog, { load: question.multiple });
       // The state has a solution, so its design compiles.
@@ -30,4 +37,16 @@ export function* answerQuestion(
       return succeed(growthAnswer(plan.value));
     }
   }
+}
+
+/** Adds the saved questions that a fix worsens to its detail. */
+function* withWarnings(state: SolvedState, answer: WhatIfAnswer): Generator<Progress, WhatIfAnswer> {
+  const verb = answer.fixes.length > 1 ? "Without the other fixes, it worsens" : "Worsens";
+  const fixes: AnswerFix[] = [];
+  for (const fix of answer.fixes) {
+    const edited = applyEdit(state.design, { edit: fix.edit, kinds: createKindDirectory(state.catalog) });
+    const warnings = edited.ok ? yield* describeWorsenedAnswers(state, edited.value, verb) : [];
+    fixes.push({ ...fix, detail: [fix.detail, ...warnings].join(" ") });
+  }
+  return { ...answer, fixes };
 }

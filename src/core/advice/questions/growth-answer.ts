@@ -20,13 +20,12 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
   const [summary = ""] = describeScalingPlan(plan).split(/\.(?: |$)/);
   const limit = plan.stop && "node" in plan.stop.bottleneck ? plan.stop.bottleneck.node : null;
   const design = steps.at(-1)?.design;
-  const caveat = stop
-    ? `because ${design && limit ? `${nodeName(design, limit)} can't scale further` : "more load misses an SLO"}.`
-    : missesSlo
-      ? "but no scaling change meets every SLO."
-      : isOverBudget
-        ? "which exceeds the budget."
-        : "";
+  const warning = missesSlo
+    ? "but no scaling change meets every SLO."
+    : isOverBudget
+      ? "which exceeds the budget."
+      : "";
+  const caveat = design && limit ? `because ${nodeName(design, limit)} can't scale further.` : warning;
   const items = texts.map(({ loadRange, title, cost }) => ({
     text: `${loadRange}: ${title}${cost ? ` (${cost})` : ""}`,
   }));
@@ -63,7 +62,7 @@ function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"
 
 /** Marks each component that needs more than instances with the load of its first change. */
 function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
-  const moves = steps.flatMap(({ change }) => change.moves).filter(({ type }) => type !== "measure");
+  const moves = steps.flatMap(({ change }) => change.moves);
   return [...(metrics?.unchanged.utilizations ?? [])].map(([node, utilization]): AnswerMark => {
     const mark = { node, utilization: finiteOrNull(utilization) };
     if (stop !== null && "node" in stop.bottleneck && stop.bottleneck.node === node)

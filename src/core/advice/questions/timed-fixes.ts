@@ -6,13 +6,13 @@ import type { ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { explainLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
+import { explainLimit } from "#src/core/remedies/explain-limit.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { descending, maxBy, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
+import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -22,7 +22,6 @@ import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixe
 import { failureFixes } from "./failure-fixes.ts";
 import { manuallyPromoted, overloadedBy } from "./timed-marks.ts";
 import type { FixedResult } from "./timed-rows.ts";
-import { describeWorsenedAnswers } from "./worsened-answers.ts";
 
 interface TimedFixes {
   readonly fixes: readonly AnswerFix[];
@@ -79,8 +78,10 @@ export function* timedFixes(
     const unscalable = new Set<string | null>();
     for (let round = 0; round < maxSizingRounds; round++) {
       const before = trial;
-      const overloads = select(before).filter(({ id }) => !unscalable.has(ownerId(id)));
-      const added = capacityFixes(original.normal, before, overloads).filter(
+      const overloads = select(before).filter(
+        ({ id }) => base.design.nodes.has(ownerId(id)) && !unscalable.has(ownerId(id)),
+      );
+      const added = capacityFixes(before, overloads).filter(
         ({ edit, node, isPermanent }) =>
           !(isPermanent && isSlowed(effects, node)) && applyEdit(before.normal.design, { edit, kinds }).ok,
       );
@@ -141,15 +142,8 @@ export function* timedFixes(
     monthly - lasting >= 1
       ? [`The table prices temporary fixes for the spike only. Keeping all fixes costs ${money(monthly)}/month.`]
       : [];
-  const verb = priced.length > 1 ? "Without the other fixes, it worsens" : "Worsens";
-  const fixes: AnswerFix[] = [];
-  for (const { node, title, detail, edit } of priced) {
-    const edited = applyEdit(base.design, { edit, kinds });
-    const warnings = edited.ok ? yield* describeWorsenedAnswers(base, edited.value, verb) : [];
-    fixes.push({ node, title, detail: [detail, ...warnings].join(" "), edit });
-  }
   return {
-    fixes,
+    fixes: priced.map(({ node, title, detail, edit }) => ({ node, title, detail, edit })),
     fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
     notes: [...describeNextLimit(effects, best, isHarmed(best)), ...total],
   };
@@ -174,9 +168,13 @@ function busierIn({ normal, settled, impact }: TimedResult): readonly NodeLoad[]
     .sort(descending(({ demandUtilization }) => demandUtilization));
 }
 
-function isRelieved({ id, capacityPerSecond }: NodeLoad, after: TimedResult): boolean {
+function isRelieved({ id, capacityPerSecond, demandUtilization }: NodeLoad, after: TimedResult): boolean {
   const row = itemById(overloadedBy(after), id);
-  return row === undefined || (row.capacityPerSecond ?? 0) > (capacityPerSecond ?? 0) * (1 + minChange);
+  return (
+    row === undefined ||
+    (row.capacityPerSecond ?? 0) > (capacityPerSecond ?? 0) * (1 + minChange) ||
+    row.demandUtilization < demandUtilization * (1 - minChange)
+  );
 }
 
 /** Returns the measures of an impact, most important first. One that's too small to act on is 0. */
@@ -265,12 +263,6 @@ function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boo
       variant.cost().lines.filter(({ id, of }) => of === "node" && own.includes(ownerId(id)));
     const costOf = (variant: Variant): number => sumBy(linesOf(variant), ({ monthlyCost }) => monthlyCost ?? 0);
     const monthly = costOf(normal) - costOf(original.normal);
-    // Consumers of one stream agree on its partitions only once all fixes are known.
-    const splits = Object.entries(edit.nodeSettings ?? {}).flatMap(([id, { partitions }]) =>
-      id !== node && typeof partitions === "number"
-        ? `Also splits ${nodeName(normal.design, id)} into ${formatCount(partitions, { digits: 6 })} partitions, which can't be undone.`
-        : [],
-    );
     const isUnpriced = linesOf(normal).some(({ monthlyCost }) => monthlyCost === null);
     const noCost =
       own.length < nodesOf(fix).length
@@ -278,7 +270,7 @@ function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boo
         : isUnpriced
           ? "Its price isn't set."
           : "No added cost at normal traffic.";
-    const detail = [monthly >= 1 && formatCost(monthly, original, isSpike && !isPermanent), caveat, ...splits];
+    const detail = [monthly >= 1 && formatCost(monthly, original, isSpike && !isPermanent), caveat];
     return { node, title, detail: detail.filter(Boolean).join(" ") || noCost, edit, monthly, isPermanent };
   });
 }

@@ -1,5 +1,5 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
+import { isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { RequestLog } from "#src/core/transient/request-log.ts";

@@ -35,18 +35,26 @@ function withEnoughPartitions(fix: Fix, { callers }: NodeFacts, instances: numbe
 
 /** @param instances The total instance count. */
 export function setInstancesFix(node: NodeFacts, instances: number): OptionalFix {
-  const { id, name, kind, settings, isScalable } = node;
-  if (!isScalable) return noFix;
+  if (!node.isScalable) return noFix;
   const changes = node.settingsForCount(instances);
-  // The instances of a service that's billed by usage are only the model's unit of capacity.
-  const title =
-    kind === "serverless-function"
-      ? `Raise the concurrency limit of ${name} to ${formatCount(instances * Number(settings["concurrency"]))}`
-      : settings["billing"] === "requests"
-        ? `Raise the capacity of ${name} to ${formatRateOf(instances * Number(settings["capacityPerSecond"]))}`
-        : `Run ${formatInstanceSettings(changes)} of ${name}`;
-  return { fix: { title, edit: { nodeSettings: { [id]: changes } } } };
+  return { fix: { title: describeInstances(node, changes), edit: { nodeSettings: { [node.id]: changes } } } };
 }
+
+/** @param isMetered Whether the instances are only the model's unit of a vendor's capacity. */
+export function describeInstances(
+  { name, kind, settings }: Pick<NodeFacts, "name" | "kind" | "settings">,
+  changes: Settings,
+  isMetered = settings["billing"] === "requests",
+): string {
+  const instances = Number(changes["minInstances"] ?? changes["instances"]);
+  if (kind === "serverless-function")
+    return `Raise the concurrency limit of ${name} to ${formatCount(instances * Number(settings["concurrency"]))}`;
+  return isMetered
+    ? `Raise the capacity of ${name} to ${formatRateOf(instances * Number(settings["capacityPerSecond"]))}`
+    : `Run ${formatInstanceSettings(changes)} of ${name}`;
+}
+
+export const redundancyActions = { standby: "Add a standby to", replica: "Replicate", instance: "Run 2 instances of" };
 
 /** Formats the count that a fix sets: "3 instances", or "at least 3 instances" for a minimum. */
 export function formatInstanceSettings({ instances, minInstances }: Settings): string {
@@ -62,8 +70,8 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   if (change === null) return noFix;
   if (change.type === "instance")
     return node.needsEveryInstance ? noFix : setInstancesFix(node, metrics.instancesRecommended ?? 2);
-  const title = change.type === "replica" ? `Replicate ${name}` : `Add a standby to ${name}`;
-  return { fix: { title, edit: { nodeSettings: { [id]: change.settings } } } };
+  const action = redundancyActions[change.type];
+  return { fix: { title: `${action} ${name}`, action, edit: { nodeSettings: { [id]: change.settings } } } };
 }
 
 /** Returns the settings that give a node without redundancy a spare. Null if more instances would only split its keys. */
@@ -92,7 +100,8 @@ export function circuitBreakerFix({ name, callers }: NodeFacts): OptionalFix {
   const retriedCalls = callers.filter(({ retries, hasCircuitBreaker }) => retries > 0 && !hasCircuitBreaker);
   if (retriedCalls.length === 0) return noFix;
   const edgeSettings = Object.fromEntries(retriedCalls.map(({ id }) => [id, { circuitBreaker: true }]));
-  return { fix: { title: `Add a circuit breaker for ${name}`, edit: { edgeSettings } } };
+  const action = "Add a circuit breaker for";
+  return { fix: { title: `${action} ${name}`, action, edit: { edgeSettings } } };
 }
 
 /**

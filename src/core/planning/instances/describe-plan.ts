@@ -12,7 +12,7 @@ import {
   minQueueDelayMs,
 } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import type { LatencyContributor } from "../scaling/sizing/latency-breakdown.ts";
+import type { LatencyContributor } from "../scaling/latency-breakdown.ts";
 import {
   changesToApply,
   type InstancePlan,

@@ -1,6 +1,6 @@
 import type { Settings } from "#src/core/design/document.ts";
 import type { Verdict } from "#src/core/results/verdict-report.ts";
-import type { LatencyContributor } from "../scaling/sizing/latency-breakdown.ts";
+import type { LatencyContributor } from "../scaling/latency-breakdown.ts";
 
 export interface PlanOptions {
   /** Multiple of the peak load to plan for. Default 1. */

@@ -6,24 +6,23 @@ import { dataDiskBytes } from "#src/core/component-api/deployment/machine-famili
 import { configuredReplicas } from "#src/core/component-api/replication.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { instancesFor } from "#src/core/remedies/add-instances.ts";
+import { readersFor } from "#src/core/remedies/database-remedies.ts";
+import { updateNode } from "#src/core/remedies/graph-edits.ts";
+import type { ScalableNode } from "#src/core/remedies/scalable-nodes.ts";
+import { createTrial, resourceKey, type Trial, type Usages } from "#src/core/remedies/usages.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
-import { updateNode } from "../scaling/moves/graph-edits.ts";
-import type { Architecture } from "../scaling/sizing/architecture.ts";
-import type { Search } from "../scaling/sizing/fit-capacity.ts";
-import { machineScaler } from "../scaling/sizing/machine-scaler.ts";
-import { sizeKey } from "../scaling/sizing/scaler.ts";
-import { type Constraints, type Sizing, sizeArchitecture } from "../scaling/sizing/size-architecture.ts";
-import { findSloMisses, isSloMiss, sloKey } from "../scaling/sizing/slo-misses.ts";
-import { createTrial, resourceKey, type Trial, type Usages } from "../scaling/sizing/trial.ts";
+import { type Fit, fitLoad, keyOf, meetSlos, missesOf, type Search, type Sizer } from "../scaling/fit-load.ts";
+import { findSloMisses, sloKey } from "../scaling/slo-misses.ts";
 import type { PlanViolation } from "./instance-plan.ts";
 
 export interface InstanceProblem {
@@ -43,17 +42,14 @@ interface SizedInstances {
   readonly reasons: ReadonlyMap<string, PlanViolation>;
 }
 
-const countKey = (id: string): string => sizeKey("instances", id);
-
 /** Runs the scaling plan's sizer on instance counts alone, and then removes every instance that nothing needs. */
 export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances> {
   const { today, before, scalable, mayReduce } = problem;
-  const architecture = instanceArchitecture(problem);
-  const { sizing, constraints } = yield* sizeWithinReach(problem, architecture);
-  const exceededLimit = limitCheckOf(problem, sizing.trial);
+  const sizer = instanceSizer(problem);
+  let after = (yield* sizeWithinReach(sizer, today)).trial;
+  const exceededLimit = limitCheckOf(problem, after);
   const reasons = new Map<string, PlanViolation>();
-  let { values, trial: after } = sizing;
-  const countOf = ({ id, instances }: ScalableNode): number => values.get(countKey(id)) ?? instances;
+  const countOf = ({ id }: ScalableNode): number => instancesOf(after, id);
 
   for (const node of scalable.toSorted(descending(countOf))) {
     const { id, instances, fleet } = node;
@@ -71,18 +67,18 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
       yield;
       const count =
         guesses.find((guess) => guess >= low && guess < countOf(node)) ?? Math.floor((low + countOf(node)) / 2);
-      const fewer = architecture.tryValues(new Map(values).set(countKey(id), count), today.load);
+      const fewer = sizer.evaluate(updateNode(after.design, id, { instances: count }), today.load);
       const violation =
         fewer === null
           ? limitViolation(id, "its other settings would be invalid")
-          : (findViolation(problem, constraints, fewer.trial, id) ??
+          : (findViolation(problem, sizer, fewer, id) ??
             (count < instances
-              ? limitViolation(id, isAuto ? "auto-sizing would add an instance" : exceededLimit(fewer.trial, node))
+              ? limitViolation(id, isAuto ? "auto-sizing would add an instance" : exceededLimit(fewer, node))
               : null));
       if (violation !== null) {
         reasons.set(id, violation);
         low = count + 1;
-      } else if (fewer !== null) ({ values, trial: after } = fewer);
+      } else if (fewer !== null) after = fewer;
     }
   }
   return { after, reasons };
@@ -96,25 +92,28 @@ export function instancesOf({ compiled }: Variant, id: string): number {
   return compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1;
 }
 
-/** Returns today's architecture with instance counts as its only sizes. */
-function instanceArchitecture({ today, catalog, scalable }: InstanceProblem): Architecture {
-  const scalers = scalable.flatMap(
-    ({ node, fleet, instances: min, maxInstances: max }) =>
-      machineScaler(today, node, fleet, { type: "instances", min, max }) ?? [],
-  );
+/** Returns a sizer whose only remedy is more instances. */
+function instanceSizer({ today, catalog, scalable, maxUtilization }: InstanceProblem): Sizer {
   return {
-    ...today,
-    scalers,
-    sizes: scalers.flatMap(({ sizes }) => sizes.filter(({ type }) => type === "instances")),
-    smallestAt: (load) => createInstanceTrial(today.at(load)),
-    tryValues(values, load) {
-      let { design } = today;
-      for (const { id, instances } of scalable) {
-        const count = values.get(countKey(id)) ?? instances;
-        if (count !== instances) design = updateNode(design, id, { instances: count });
-      }
-      const variant = evaluateVariant({ design, catalog }, {}, load);
-      return variant && { values, trial: createInstanceTrial(variant) };
+    given: today.design,
+    target: maxUtilization,
+    relaxed: new Map(),
+    waived: new Set(),
+    evaluate(design, load) {
+      const variant = design === today.design ? today : evaluateVariant({ design, catalog }, {}, load);
+      return variant && createInstanceTrial(variant);
+    },
+    choose(context, need) {
+      const { maxInstances } = itemById(scalable, need.node) ?? {};
+      if (maxInstances === undefined || need.resource !== "capacity") return [];
+      const node = context.node(need.node);
+      const { count, remaining } =
+        node.kind.role === "replica"
+          ? { count: readersFor(context, node, need), remaining: 0 }
+          : instancesFor(context, node, need);
+      const instances = Math.min(count, maxInstances);
+      const helps = remaining < 1 && Number.isFinite(count) && instances > Number(node.serving?.instances);
+      return helps ? [context.setting(node, { type: "instances", title: "" }, { instances })] : [];
     },
   };
 }
@@ -134,47 +133,31 @@ function withPoolsAsCapacity(usages: Usages): Usages {
   for (const { node, resource, utilization } of usages.values()) {
     const key = resourceKey("capacity", node);
     if (resource === "pool" && utilization > (merged.get(key)?.utilization ?? 0))
-      merged.set(key, { node, resource: "capacity", utilization });
+      merged.set(key, { id: node, node, resource: "capacity", utilization });
   }
   return merged;
 }
 
-/** Sizes the architecture, and gives up each constraint that instances can't meet so that it doesn't hide the others. */
-function* sizeWithinReach(
-  { today, catalog, scalable, maxUtilization }: InstanceProblem,
-  architecture: Architecture,
-): Search<{ readonly sizing: Sizing; readonly constraints: Constraints }> {
-  const ceiling = new Map(scalable.map(({ id, maxInstances }) => [countKey(id), maxInstances]));
-  const scaled = new Set(architecture.scalers.map(({ resource }) => resource));
-  const fixed = [...architecture.smallestAt(today.load).minimumUsages().keys()].filter((key) => !scaled.has(key));
-  const relaxed = new Map(fixed.map((key) => [key, Number.POSITIVE_INFINITY]));
-  const [waived, floor] = [new Set<string>(), new Map<string, number>()];
-  const constraints = { catalog, maxUtilization, relaxed, waived, floor };
-  // Each round gives up at least one constraint, so the loop ends.
-  for (;;) {
-    const sizing = yield* sizeArchitecture(architecture, today.load, constraints, ceiling);
-    if (sizing.violations.length === 0) {
-      // A component that stays above the target must not get any busier.
-      for (const [key, { utilization }] of sizing.trial.usages())
-        if (relaxed.has(key)) relaxed.set(key, Math.max(utilization, maxUtilization));
-      return { sizing, constraints };
-    }
-    for (const [key, { node }] of sizing.overloads) {
-      relaxed.set(key, Number.POSITIVE_INFINITY);
-      for (const bound of [floor, ceiling]) bound.set(countKey(node), instancesOf(sizing.trial, node));
-    }
-    const misses = sizing.violations.filter(isSloMiss);
-    const saturated = misses.filter((miss) =>
-      "actualMs" in miss ? miss.actualMs === null : "actual" in miss && miss.actual === 0,
-    );
-    for (const miss of saturated.length > 0 ? saturated : misses) waived.add(sloKey(miss));
+/** Sizes a design, and gives up each constraint that instances can't meet so that it doesn't hide the others. */
+function* sizeWithinReach(sizer: Sizer, { design, load }: Variant): Search<Fit> {
+  const { relaxed, waived, target } = sizer;
+  let fit = yield* fitLoad(sizer, { design, applied: [] }, load, true);
+  while (fit.stuck.length > 0) {
+    for (const need of fit.stuck) relaxed.set(keyOf(need), Number.POSITIVE_INFINITY);
+    fit = yield* fitLoad(sizer, fit, load, true);
   }
+  fit = yield* meetSlos(sizer, fit);
+  for (const miss of missesOf(sizer, fit)) waived.add(sloKey(miss));
+  // A component that stays above the target must not get any busier.
+  for (const [key, { utilization }] of fit.trial.usages())
+    if (relaxed.has(key)) relaxed.set(key, Math.max(utilization, target));
+  return fit;
 }
 
 /** Returns the first constraint that a trial violates after the node `changedId` lost instances. */
 function findViolation(
   { scalable }: InstanceProblem,
-  { maxUtilization, relaxed, waived }: Constraints,
+  { target, relaxed, waived }: Sizer,
   trial: Trial,
   changedId: string,
 ): PlanViolation | null {
@@ -182,7 +165,7 @@ function findViolation(
   for (const { id, fleet, maxInstances } of scalable.toSorted(descending((item) => Number(item.id === changedId)))) {
     const [utilization, instances] = [utilizationOf(trial, id), instancesOf(trial, id)];
     const limit = relaxed.get(resourceKey("capacity", id));
-    if (exceedsTarget(utilization, limit ?? maxUtilization))
+    if (exceedsTarget(utilization, limit ?? target))
       return { of: "headroom", node: id, utilization: finiteOrNull(utilization) };
     const withOneDown = fleet.utilizationWithOneDown(utilization, instances);
     if (limit === undefined && instances < maxInstances && saturates(withOneDown)) {

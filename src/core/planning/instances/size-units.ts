@@ -1,9 +1,9 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { availableUnits, changeUnits } from "#src/core/component-api/managed-service.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { addUnits } from "#src/core/remedies/raise-limits.ts";
+import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
+import { fixOf } from "#src/core/remedies/remedy-fix.ts";
+import { createTrial } from "#src/core/remedies/usages.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
-import { updateNode } from "../scaling/moves/graph-edits.ts";
-import { createTrial, resourceKey, unitsId } from "../scaling/sizing/trial.ts";
 import type { PlannedUnits } from "./instance-plan.ts";
 
 /** A function's concurrency depends on its callees, so raising one quota can reveal the demand on another. */
@@ -17,18 +17,16 @@ export function sizeUnits(
 ): { readonly sized: Variant; readonly unitChanges: readonly PlannedUnits[] } {
   let [sized, changes] = [today, new Map<string, PlannedUnits>()];
   for (let round = 0; round < maxRounds; round++) {
-    const [trial, raised] = [createTrial(sized), new Map(changes)];
+    const [context, raised] = [new RemedyContext(sized), new Map(changes)];
     let { design } = sized;
-    for (const { node, quotas = [] } of sized.compiled.resolved.nodes)
-      for (const { control } of quotas) {
-        const key = resourceKey("capacity", unitsId(node.id, quotas, control));
-        const needed = (control.value * (trial.usages().get(key)?.utilization ?? 0)) / maxUtilization;
-        const units = Number.isFinite(needed) ? availableUnits(control, needed) : control.value;
-        if (units === control.value) continue;
-        const { title, settings } = changeUnits(control, units, nodeName(design, node.id));
-        raised.set(key, { node: node.id, title, settings: { ...raised.get(key)?.settings, ...settings } });
-        design = updateNode(design, node.id, settings);
-      }
+    for (const [key, usage] of createTrial(sized).usages()) {
+      const isOver = usage.resource === "capacity" && Number.isFinite(usage.utilization);
+      const remedy = isOver ? addUnits(context, context.node(usage.node), { ...usage, target: maxUtilization }) : null;
+      if (remedy === null || remedy.remaining >= 1) continue;
+      const settings = { ...raised.get(key)?.settings, ...fixOf(sized.design, remedy).edit.nodeSettings?.[usage.node] };
+      raised.set(key, { node: usage.node, title: remedy.title, settings });
+      design = remedy.apply(design);
+    }
     const next = design === sized.design ? null : evaluateVariant({ design, catalog }, {}, today.load);
     if (next === null) break;
     [sized, changes] = [next, raised];

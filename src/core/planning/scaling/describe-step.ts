@@ -3,6 +3,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { costQualifier, formatCostChange, formatPlannedCost } from "#src/core/metrics/cost-text.ts";
+import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
+import type { Resource } from "#src/core/remedies/usages.ts";
 import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatDays,
@@ -17,7 +19,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { changeDigits, formatLatency, roundedExcess } from "#src/core/util/precision.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { formatRange, formatSizes, sizeFormatters } from "./format-sizes.ts";
-import type { Bottleneck, PlannedMove, Resource, RunnerUp, ScalingPlan, ScalingStep } from "./scaling-plan.ts";
+import type { Bottleneck, PlannedMove, RunnerUp, ScalingPlan, ScalingStep } from "./scaling-plan.ts";
 
 /** The text of one step. Sentences end with a period, and labels don't. Null means that there's nothing to show. */
 export interface StepText {
@@ -29,7 +31,7 @@ export interface StepText {
   readonly date: string | null;
   /** "Orders reaches the 70% utilization target." */
   readonly bottleneck: string | null;
-  /** One per move, or per group of equal moves: "By 4.2×: Resize Orders to 32 vCPUs" */
+  /** One per check and move: "By 4.2×: Move Orders to 32 vCPUs" */
   readonly changes: readonly string[];
   /** One per component: "API: 2 to 14 instances" */
   readonly sizes: readonly string[];
@@ -46,7 +48,7 @@ export interface StepText {
   readonly ruledOut: readonly string[];
 }
 
-export const sloAdvice: Readonly<Record<string, string>> = {
+const sloAdvice: Readonly<Record<string, string>> = {
   latency: "Speed up the slowest call, make it async, shorten its timeout if it's optional, or relax the SLO.",
   availability: "Give the components with the most downtime a fallback or a faster failover, or relax the SLO.",
   "retry-storm": "Add a retry budget or a circuit breaker, or lengthen the timeout.",
@@ -73,15 +75,9 @@ export function describeStep(step: ScalingStep, plan: PlanTargets, today?: Date)
     p99: step.p99Ms === null ? null : formatLatency(step.p99Ms, targets),
     tradeOffs:
       change.type === "review-slo"
-        ? [
-            `No scaling change fixes this even at today's load, so later steps ignore it. ${sloAdvice[bottleneck?.type ?? ""] ?? ""}`,
-          ]
-        : mergeByName(design, change.moves, ({ tradeOff }) => [tradeOff]),
-    assumptions: [
-      ...mergeByName(design, change.moves, ({ assumptions }) => assumptions),
-      ...describeStateless(step),
-      ...(step.fromLoad === 1 ? describeImpliedLoadBalancers(step) : []),
-    ],
+        ? [`No scaling change fixes this, so later steps ignore it. ${sloAdvice[bottleneck?.type ?? ""] ?? ""}`]
+        : mergeByName(design, change.moves, ({ tradeOff }) => (tradeOff ? [tradeOff] : [])),
+    assumptions: mergeByName(design, change.moves, ({ assumptions }) => assumptions),
     runnerUp: runnerUp && describeRunnerUp(runnerUp, step),
     ruledOut: unique(step.ruledOut.map(({ reason }) => reason)),
   };
@@ -102,11 +98,9 @@ export function formatStepTitle(step: ScalingStep): string {
     case "architecture": {
       const groups = groupMoves(step);
       const [main = "", second] = groups.map(({ title }) => title);
-      // The other changes depend on the measurement.
-      if (main.startsWith("Measure ")) return `${main}, then ${second ? "scale" : "add instances"}`;
       if (second === undefined) return main;
       const others = sumBy(groups.slice(2), ({ moves }) => moves.length);
-      return `${main}${others > 0 || main.includes(" and ") ? ";" : " and"} ${lowercaseFirst(second)}${others > 0 ? `; and ${formatUnits(others, "smaller change")}` : ""}`;
+      return `${main}${others > 0 || main.includes(" and ") ? ";" : " and"} ${lowercaseFirst(second)}${others > 0 ? `; and ${formatUnits(others, "other change")}` : ""}`;
     }
   }
 }
@@ -117,42 +111,16 @@ interface MoveGroup {
   readonly moves: readonly PlannedMove[];
 }
 
-/** Groups a step's moves by type, largest first. Repeats of earlier moves count only if there's nothing else. */
+/** Groups a step's moves by type: the one for its bottleneck first, and then from the most disruptive to the least. */
 export function groupMoves({ change, design }: ScalingStep): readonly MoveGroup[] {
-  const fresh = change.moves.filter(({ isRepeated }) => !isRepeated);
-  return Object.entries(groupTitles).flatMap(([type, format]) => {
-    const moves = (fresh.length > 0 ? fresh : change.moves).filter((move) => move.type === type);
-    const [first] = moves;
-    if (first === undefined) return [];
-    const names = moves.map(({ node, title }) =>
-      title.endsWith("in the region") ? "the region" : nodeName(design, node),
-    );
-    const isShort = moves.length === 1 && type !== "measure" && !first.title.includes(": ");
-    return { title: isShort ? first.title : format(formatNames(unique(names))), moves };
+  const lead = change.moves.find(({ type }) => type !== "redundancy")?.type;
+  return unique([lead ?? [], Object.keys(remedyActions) as RemedyType[]].flat()).flatMap((type) => {
+    const moves = change.moves.filter((move) => move.type === type);
+    const names = formatNames(unique(moves.map(({ node }) => nodeName(design, node))));
+    const title = moves.length > 1 || type === "repartition" ? `${remedyActions[type]} ${names}` : moves[0]?.title;
+    return title === undefined || moves.length === 0 ? [] : { title, moves };
   });
 }
-
-/** From the most effort to the least, because a step is named after its two largest changes. */
-const groupTitles: Readonly<Record<PlannedMove["type"], (names: string) => string>> = {
-  queue: (names) => `Queue writes to ${names}`,
-  shards: (names) => `Shard ${names}`,
-  batching: (names) => `Batch writes to ${names}`,
-  measure: (names) => `Measure ${names}`,
-  cache: (names) => `Add caches in front of ${names}`,
-  "read-replicas": (names) => `Add read replicas to ${names}`,
-  cdn: (names) => `Add CDNs in front of ${names}`,
-  "larger-machine": (names) => `Resize ${names}`,
-  "scale-out": (names) => `Add nodes to ${names}`,
-  concurrency: (names) => `Raise the concurrency of ${names}`,
-  storage: (names) => `Plan storage for ${names}`,
-  pooler: (names) => `Add connection poolers in front of ${names}`,
-  quota: (names) => `Raise the limits of ${names}`,
-  redundancy: (names) => `Add redundancy to ${names}`,
-  repartition: (names) => `Repartition ${names}`,
-  "connection-limit": (names) => `Raise the connection limits of ${names}`,
-  units: (names) => `Add capacity to ${names}`,
-  tolerate: (names) => `Let ${names} run above the target`,
-};
 
 function formatNames(names: readonly string[], max = 3): string {
   return joinWithAnd(names.length > max ? [...names.slice(0, max - 1), `${names.length - max + 1} others`] : names);
@@ -175,79 +143,33 @@ function mergeByName(
 }
 
 function formatChanges({ design, change, sizes, fromLoad, checks = [] }: ScalingStep): readonly string[] {
-  const overdue = sizes.filter(
-    ({ node, before, from }) =>
-      fromLoad === 1 &&
-      before > 0 &&
-      from > before &&
-      !change.moves.some((move) => move.node === node && !["measure", "storage", "concurrency"].includes(move.type)),
-  );
-  const counts = overdue.map(
-    ({ node, type, before, from, nouns, machines }) =>
-      `${nodeName(design, node)} (${machines ? formatRange(machines.from, machines.to) : sizeFormatters[type](before, from, nouns)})`,
-  );
-  const measures = change.moves.filter(({ type }) => type === "measure");
-  const early = change.moves.filter(({ type, neededAtLoad }) => type === "concurrency" && neededAtLoad <= 1);
-  const nowFor = (items: readonly { readonly node: string; readonly type: string }[]): string =>
-    measures.some((each) => items.some(({ type, node }) => type === "repartition" || node === each.node))
-      ? "After measuring, if still needed"
-      : "Now";
-  const formatMoves = (moves: readonly PlannedMove[]): readonly string[] =>
-    mergeByName(design, moves, (move) => {
-      const now = nowFor(move.type === "measure" || move.type === "storage" ? [] : [move]);
-      return [`${move.neededAtLoad > 1 ? `By ${formatMultiple(move.neededAtLoad)}` : now}: ${move.title}`];
-    });
+  const overdue = sizes
+    .filter(
+      ({ node, before, from }) =>
+        fromLoad === 1 && before > 0 && from > before && !change.moves.some((move) => move.node === node),
+    )
+    .map(
+      ({ node, type, before, from, nouns }) =>
+        `${nodeName(design, node)} (${sizeFormatters[type](before, from, nouns)})`,
+    );
   return [
-    ...formatMoves(measures),
     ...checks.map((check) => `Now: ${check}`),
-    ...formatMoves(early),
-    ...(counts.length === 0 ? [] : [`${nowFor(overdue)}: Scale ${joinWithAnd(counts)} for today's peak`]),
-    ...formatMoves(change.moves.filter((move) => move.type !== "measure" && !early.includes(move))),
+    ...(overdue.length === 0 ? [] : [`Now: Scale ${joinWithAnd(overdue)} for today's peak`]),
+    ...change.moves.map(
+      ({ neededAtLoad, title }) => `${neededAtLoad > 1 ? `By ${formatMultiple(neededAtLoad)}` : "Now"}: ${title}`,
+    ),
   ];
 }
-
-function describeStateless({ design, sizes }: ScalingStep): readonly string[] {
-  const names = sizes
-    .filter(
-      ({ node, type, before }) =>
-        type === "instances" && before === 1 && appKinds.has(design.nodes.get(node)?.kind ?? ""),
-    )
-    .map(({ node }) => nodeName(design, node));
-  return names.length === 0
-    ? []
-    : [
-        `To grow past one instance, ${joinWithAnd(names)} must be stateless. Otherwise, first move the state out or partition the work by key.`,
-      ];
-}
-
-/** A sketch often leaves out the load balancer that several instances need. */
-function describeImpliedLoadBalancers({ design, sizes }: ScalingStep): readonly string[] {
-  const isCalledByClient = (id: string): boolean =>
-    [...design.edges.values()].some(
-      ({ source, target }) => target === id && design.nodes.get(source)?.kind === "client",
-    );
-  return sizes
-    .filter(({ node, type }) => type === "instances" && balancedKinds.has(design.nodes.get(node)?.kind ?? ""))
-    .filter(({ node }) => isCalledByClient(node))
-    .map(
-      ({ node }) =>
-        `A load balancer spreads requests across the instances of ${nodeName(design, node)}. Its cost isn't included.`,
-    );
-}
-
-const balancedKinds: ReadonlySet<string> = new Set(["service", "web-server", "websocket-gateway"]);
-const appKinds: ReadonlySet<string> = new Set([...balancedKinds, "worker", "task-scheduler", "undecided"]);
 
 /** Summarizes a plan: "Reaches 100× peak load with 3 changes, for $48,000/month." */
 export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string {
   const last = steps.at(-1);
   if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan.";
-  const moves = steps.map(({ change }) => change.moves.filter(({ type }) => type !== "measure" && type !== "tolerate"));
-  const count = sumBy(moves, (ofStep) => new Set(ofStep.map(({ title }) => title)).size);
+  const moves = steps.flatMap(({ change }) => change.moves);
   const scaled = unique(steps.flatMap(({ sizes }) => sizes.flatMap(({ node, before }) => (before > 0 ? node : []))));
-  const others = scaled.filter((id) => !moves.flat().some(({ node }) => node === id)).length;
+  const others = scaled.filter((id) => !moves.some(({ node }) => node === id)).length;
   const capacity = others === 0 ? "" : ` and more capacity for ${formatUnits(others, "other component")}`;
-  const changes = count === 0 ? "no architecture changes" : formatUnits(count, "change") + capacity;
+  const changes = moves.length === 0 ? "no architecture changes" : formatUnits(moves.length, "change") + capacity;
   const cost = last.monthlyCost === null ? "" : `, for ${formatPlannedCost(last)}/month`;
   const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
   return stop === null
@@ -321,8 +243,6 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     }
     case "retry-storm":
       return `Retries can keep ${nodeName(design, bottleneck.node)} overloaded after a burst (a retry storm).`;
-    case "cost":
-      return `Adding capacity to ${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month at ${formatMultiple(bottleneck.load)}.`;
   }
 }
 

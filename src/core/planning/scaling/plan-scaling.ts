@@ -1,59 +1,80 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { originOf } from "#src/core/compile/sizing-load.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
-import { groupBy, runToEnd } from "#src/core/util/collections.ts";
+import { addRedundancy, repartition } from "#src/core/remedies/add-instances.ts";
+import { explainLimit } from "#src/core/remedies/explain-limit.ts";
+import { isRoutine } from "#src/core/remedies/remedy.ts";
+import { ruledOutFor } from "#src/core/remedies/remedy-catalog.ts";
+import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
+import { createTrial, type Trial } from "#src/core/remedies/usages.ts";
+import { runToEnd, unique } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
-import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
-import { withAutoCounts } from "./auto-counts.ts";
-import { bottleneckAt, buildStep, metricsOf, ruledOutFor, withCause } from "./build-steps.ts";
-import { daysUntilLoad } from "./days-until-load.ts";
-import { sloAdvice } from "./describe-step.ts";
-import { withFirstChecks } from "./first-checks.ts";
-import { planNotes } from "./plan-notes.ts";
+import { variantOrProblems } from "#src/core/what-if/variant.ts";
+import { bottleneckOf, buildStep, floorLoad, metricsOf, noticeStep } from "./build-step.ts";
 import {
-  type Bottleneck,
+  type Fit,
+  fitLoad,
+  keyOf,
+  meetSlos,
+  missesOf,
+  needsOf,
+  type Search,
+  type Sizer,
+  withRemedies,
+} from "./fit-load.ts";
+import { firstChecks, planNotes } from "./plan-notes.ts";
+import { finishDesign, planSizer, withAssumedWrites } from "./plan-sizer.ts";
+import {
   defaultHeadroom,
   defaultScalingLoad,
-  type PlannedMove,
-  type ScalingChange,
   type ScalingOptions,
   type ScalingPlan,
   type ScalingProgress,
   type ScalingStep,
   type ScalingStop,
 } from "./scaling-plan.ts";
-import { findMaxLoad, floorLoad, loadAtLimit } from "./search/load-grid.ts";
-import { migrateOnce } from "./search/migrate-once.ts";
-import { addSavings, type Draft, type Goal, relieveLimits, sizeDraft, tuneWorkers } from "./search/relieve-limits.ts";
-import { countLimitsOf, explainFinalLimit, findCacheFirst, startingDesign } from "./search/starting-point.ts";
-import type { Search } from "./sizing/fit-capacity.ts";
-import { isFeasible, type Sizing, sizeArchitecture } from "./sizing/size-architecture.ts";
-import { isSloMiss, sloKey } from "./sizing/slo-misses.ts";
+import { downtimeSources, sloKey, withCause } from "./slo-misses.ts";
 
 type Outcome = Result<ScalingPlan, readonly Problem[]>;
 
 /**
  * Plans the changes that keep a design within its SLOs and utilization target up to a load. Each step starts from the
- * previous step's design and removes its next limits with the least effort, so no step undoes another.
- * Yields after each trial so that the caller can cancel.
+ * previous step's design and applies the least disruptive remedy at each limit, so no step undoes another.
+ * Yields before each trial so that the caller can cancel.
  */
 export function* planScaling(
   sized: Design,
   catalog: Catalog,
   { load = defaultScalingLoad, headroom = defaultHeadroom }: ScalingOptions = {},
 ): Generator<ScalingProgress, Outcome, undefined> {
-  const design = originOf(sized);
-  const given = variantOrProblems({ design, catalog }, {}, 1);
+  const drawn = variantOrProblems({ design: originOf(sized), catalog }, {}, 1);
+  if (!drawn.ok) return drawn;
+  const design = withAssumedWrites(drawn.value);
+  const given = design === drawn.value.design ? drawn : variantOrProblems({ design, catalog }, {}, 1);
   if (!given.ok) return given;
-  const steps: ScalingStep[] = hasTraffic(design) ? [] : [noticeStep("add-traffic", design, null)];
-  if (steps.length > 0) return succeed({ load, headroom, steps, stop: null, notes: [], evaluations: 0 });
-  const search = searchSteps(given.value, catalog, { load: Math.max(1, load), headroom }, steps);
+  if (!hasTraffic(design))
+    return succeed({ load, headroom, steps: [noticeStep(design, 1, null)], stop: null, notes: [], evaluations: 0 });
+  const [today, steps] = [createTrial(given.value), [] as ScalingStep[]];
+  const search = searchSteps(planSizer(design, catalog, headroom, load), today, Math.max(1, load), steps);
   let published: readonly ScalingStep[] = [];
   for (let evaluations = 0; ; evaluations++) {
     const next = search.next();
-    if (next.done) return succeed({ load, headroom, steps, ...next.value, evaluations });
+    if (next.done) {
+      const { end, stop } = next.value;
+      const first = steps.find(({ change }) => change.type !== "review-slo");
+      const metrics = {
+        today: metricsOf(today),
+        unchanged: metricsOf(createTrial(today.at(load))),
+        planned: metricsOf(end),
+      };
+      const checked = steps.map((step) =>
+        step === first ? { ...step, checks: firstChecks(design, today, end, load) } : step,
+      );
+      return succeed({ load, headroom, steps: checked, stop, notes: planNotes(today, end), metrics, evaluations });
+    }
     if (published.length < steps.length) published = [...steps];
     const text = `Reached ${formatMultiple(steps.at(-1)?.toLoad ?? 1)} of ${formatMultiple(load)}`;
     yield { done: evaluations, total: null, steps: published, text };
@@ -65,195 +86,114 @@ export function computeScalingPlan(design: Design, catalog: Catalog, options: Sc
   return runToEnd(planScaling(design, catalog, options));
 }
 
-/** A step's moves are sized for `planned` times the load that it starts at. Less than `min` isn't worth a step. */
-const stepGrowth = { min: 1.3, planned: 3, maxAhead: 10 };
+/** A step's changes are sized for `planned` times the load that it starts at. Less than `min`, or `first` for today's architecture, isn't worth a step. */
+const stepGrowth = { first: 1.3, min: 1.5, planned: 4 };
 
-/** A measurement often moves an early stop, so a migration allows for this multiple of its load. */
-const growthPastStop = 4;
-
-/** A resource that nothing can scale, and that's already past the target, may run up to this utilization. */
+/** A resource that nothing relieves, and that's already past the target, may run up to this utilization. */
 const relaxedUtilization = 0.95;
 
-/** Appends each step to `steps` as soon as it's found. */
+/** Appends each step to `steps` as soon as it's found. Returns the last step's trial. */
 function* searchSteps(
-  given: Variant,
-  catalog: Catalog,
-  { load, headroom }: Required<ScalingOptions>,
+  sizer: Sizer,
+  today: Trial,
+  load: number,
   steps: ScalingStep[],
-): Search<Pick<ScalingPlan, "stop" | "notes" | "metrics">> {
-  const [relaxed, waived] = [new Map<string, number>(), new Set<string>()];
-  const { maxCounts, ...nodes } = countLimitsOf(given);
-  let goal: Goal = { catalog, maxUtilization: 1 - headroom, relaxed, waived, load, requestedLoad: load, ...nodes };
-  const empty = { moves: [], needs: new Map() };
-  const design = startingDesign(given, catalog);
-  const unchanged = yield* sizeDraft(goal, { ...empty, design, maxCounts }, 1);
-  const today = unchanged.sizing.architecture;
-  goal = { ...goal, cacheFirst: findCacheFirst(today.smallestAt(1), load, goal.maxUtilization) };
+): Search<{ end: Trial; stop: ScalingStop | null }> {
+  function* settle(fit: Fit, base: Design, fromLoad: number): Search<Fit> {
+    const settled = yield* meetSlos(sizer, yield* withRedundancy(sizer, fit));
+    // Give up an SLO that nothing meets, so that it doesn't hide the rest of the plan.
+    for (const miss of missesOf(sizer, settled)) {
+      sizer.waived.add(sloKey(miss));
+      steps.push(noticeStep(base, fromLoad, withCause(miss, settled.trial)));
+    }
+    return settled;
+  }
 
-  // Give up the constraints that no move meets even at today's load, so that they don't hide the rest of the plan.
-  let draft = yield* relieveLimits(goal, yield* tuneWorkers(goal, unchanged), 1);
+  let previous = { design: sizer.given, trial: today };
+  let start = yield* fitLoad(sizer, { design: previous.design, applied: [] }, 1, true);
+  const tolerable = start.stuck.filter(({ utilization }) => utilization < 1);
+  for (const need of tolerable) sizer.relaxed.set(keyOf(need), Math.max(need.utilization, relaxedUtilization));
+  if (tolerable.length > 0) start = yield* fitLoad(sizer, start, 1, true);
+  if (start.stuck.length === 0) start = yield* settle(start, sizer.given, 1);
+  let [ceiling, stop] = [load, null as ScalingStop | null];
   for (;;) {
-    const { overloads, violations, trial } = draft.sizing;
-    const tolerable = [...overloads].filter(([key, { utilization }]) => utilization < 1 && !relaxed.has(key));
-    const misses = [...groupBy(violations.filter(isSloMiss), ({ type }) => type).values()].flat();
-    if (tolerable.length + misses.length === 0) break;
-    for (const [key, { utilization }] of tolerable) relaxed.set(key, Math.max(utilization, relaxedUtilization));
-    for (const miss of misses) waived.add(sloKey(miss));
-    steps.push(
-      ...misses.map((miss) =>
-        noticeStep("review-slo", withAutoCounts(design, given.design, catalog, 1), withCause(miss, trial)),
-      ),
-    );
-    draft = yield* relieveLimits(goal, yield* sizeDraft(goal, draft, 1), 1);
-  }
-
-  const violations = unchanged.sizing.violations.filter((each) => !isSloMiss(each) || !waived.has(sloKey(each)));
-  let bottleneck = draft.moves.length === 0 ? null : bottleneckAt(goal, 1, { ...unchanged.sizing, violations });
-  let previous: Sizing | undefined;
-  let failure: Sizing | null = draft.sizing;
-  if (isFeasible(draft.sizing)) {
-    const start = draft;
-    goal = { ...goal, load: Math.min(load, floorLoad(growthPastStop * (yield* estimateReach(goal, start)))) };
-    [draft, failure] = yield* extend(goal, start, load);
-    const reached = draft.sizing.trial.load;
-    const longer = failure && reached < stepGrowth.min ? yield* draftNextStep(goal, draft, load) : null;
-    if (longer && failure) {
-      bottleneck ??= bottleneckAt(goal, reached, failure);
-      [draft, failure] = longer;
-    }
-  }
-  // Each step reaches a higher load, so this loop ends.
-  for (;;) {
-    const saving = yield* addSavings(goal, draft);
-    if (saving !== null) [draft, failure] = yield* extend(goal, saving.draft, load);
-    bottleneck ??= saving?.reason ?? null;
-    let step = yield* buildStep(goal, { given: given.design, today, steps, previous }, draft, bottleneck);
-    // No vendor grants a quota for a distant future, so a long step is split.
-    const isRequest = ({ type, node }: PlannedMove): boolean =>
-      type === "quota" && !step.sizes.some((size) => size.node === node && size.type === "capacity");
-    const pause = stepGrowth.maxAhead * (step.change.moves.find(isRequest)?.neededAtLoad ?? load);
-    const shorter: Draft | null = 2 * pause < step.toLoad ? yield* sizeDraft(goal, draft, floorLoad(pause)) : null;
-    const needed: Draft = shorter !== null && isFeasible(shorter.sizing) ? shorter : draft;
-    const migrated: Draft = yield* migrateOnce(goal, needed);
-    if (migrated !== draft)
-      step = yield* buildStep(
-        goal,
-        { given: given.design, today, steps, previous },
-        migrated,
-        bottleneck,
-        needed.sizing,
-      );
-    steps.push(step);
-    [draft, previous] = [migrated, migrated.sizing];
-    const { trial } = previous;
-    if (needed === shorter) {
-      const rest: Draft = yield* sizeDraft(goal, { ...draft, ...empty, design: trial.design }, trial.load);
-      [draft, failure] = yield* extend(goal, rest, load);
-      bottleneck = null;
-      continue;
-    }
-    const canGrow: boolean = failure !== null && isFeasible(previous);
-    const next: Reach | null = canGrow
-      ? yield* draftNextStep(goal, { ...draft, ...empty, design: trial.design }, load)
-      : null;
-    if (next === null || failure === null) {
-      // Other limits at the same load can have a remedy, so name one that doesn't.
-      const last = failure && (yield* relieveLimits(goal, draft, failure.trial.load)).sizing;
-      const stop = last && failure && stopAt(goal, trial.load, isFeasible(last) ? failure : last);
-      const metrics = {
-        today: metricsOf(today.smallestAt(1)),
-        unchanged: metricsOf(today.smallestAt(load)),
-        planned: metricsOf(trial),
-      };
-      const first = steps.find(({ change }) => change.type !== "review-slo") ?? step;
-      steps[steps.indexOf(first)] = withFirstChecks(first, steps, goal, today.smallestAt(1), trial);
-      return { stop, metrics, notes: planNotes(given, trial, { steps, stop, load, headroom }) };
-    }
-    bottleneck = bottleneckAt(goal, trial.load, failure);
-    [draft, failure] = next;
+    const [from, isFirst] = [previous.trial.load, previous.trial === today];
+    let fit = yield* withRepartitions(sizer, previous.trial, yield* extend(sizer, start, ceiling), ceiling);
+    const [limit] = fit.stuck;
+    if (limit !== undefined) {
+      // Plan the step again, up to the limit that nothing removes.
+      const reach = floorLoad((fit.trial.load / limit.pressure) * (limit.pressure < 1.01 ? 0.99 : 1));
+      ceiling = Math.max(from, reach);
+      const reason = explainLimit(fit.trial.compiled, limit.node, limit.resource);
+      const ruledOut = ruledOutFor(new RemedyContext(fit.trial), limit.node);
+      stop = { load: ceiling, bottleneck: bottleneckOf(limit, fit.trial.load, ceiling), reason, ruledOut };
+      if (ceiling === from && !isFirst) return { end: previous.trial, stop };
+      if (fit.trial.load > from) continue;
+    } else fit = yield* settle(fit, previous.design, from);
+    steps.push(yield* buildStep(sizer, { today, previous, steps }, fit));
+    if (fit.trial.load >= ceiling) return { end: fit.trial, stop };
+    previous = { design: finishDesign(sizer.given, fit.design), trial: fit.trial };
+    start = { ...fit, design: previous.design, applied: [] };
   }
 }
 
-/** Estimates the load at which a component that no move relieves ends the plan. */
-function* estimateReach(goal: Goal, { sizing }: Draft): Search<number> {
-  const { trial, overloads } = yield* sizeArchitecture(sizing.architecture, goal.load, goal);
-  const final = [...overloads].filter(
-    ([, { node, resource }]) =>
-      resource === "capacity" &&
-      ["server", "external"].includes(trial.compiled.resolved.nodeById.get(node)?.kind.role ?? ""),
-  );
-  return loadAtLimit(goal, { trial, overloads: new Map(final) });
-}
-
-/** A draft at the highest load that it serves, and its failure just above that. Null if it serves the plan's load. */
-type Reach = readonly [Draft, Sizing | null];
-
-function* extend(goal: Goal, draft: Draft, load: number): Search<Reach> {
-  if (draft.sizing.trial.load === load) return [draft, null];
-  const atLoad = yield* sizeArchitecture(draft.sizing.architecture, load, goal);
-  const [sizing, failure] = isFeasible(atLoad) ? [atLoad, null] : yield* findMaxLoad(goal, draft.sizing, atLoad);
-  return [{ ...draft, sizing }, failure];
-}
-
-/** Adds the moves for the next stretch of growth. Returns null if no moves serve a higher load. */
-function* draftNextStep(goal: Goal, current: Draft, load: number): Search<Reach | null> {
-  const from = current.sizing.trial.load;
-  let horizon = from * stepGrowth.planned * stepGrowth.min >= load ? load : floorLoad(from * stepGrowth.planned);
-  while (horizon > from) {
-    const draft = yield* relieveLimits(goal, current, horizon);
-    if (!isFeasible(draft.sizing)) {
-      const limit = loadAtLimit(goal, draft.sizing);
-      horizon = floorLoad(limit >= from && limit < horizon ? limit * (1 - 1e-6) : Math.sqrt(from * horizon));
-      continue;
-    }
-    // Sharding starts a step of its own, unless it's needed almost at once.
-    const shardLoad = Math.min(
-      horizon,
-      ...draft.moves.flatMap((move) => (move.type === "shards" ? floorLoad(move.neededAtLoad) : [])),
-    );
-    if (shardLoad < horizon && shardLoad >= from * stepGrowth.min) {
-      horizon = shardLoad;
-      continue;
-    }
-    const reach = yield* extend(goal, draft, load);
-    // Capacity that grows sublinearly would otherwise add ever shorter steps.
-    const isUnchanged = draft.moves === current.moves && draft.maxCounts === current.maxCounts;
-    if (isUnchanged && reach[1] !== null && reach[0].sizing.trial.load < from * stepGrowth.min) return null;
-    if (reach[1] === null || reach[1].trial.load * stepGrowth.min < load) return reach;
-    // Too little growth is left for another step.
-    const whole = yield* relieveLimits(goal, current, load);
-    const shardings = ({ moves }: Draft): number => moves.filter(({ type }) => type === "shards").length;
-    return isFeasible(whole.sizing) && shardings(whole) === shardings(draft) ? [whole, null] : reach;
+/** Sizes a design for the next stretch of growth, and then for the highest load that needs only routine changes. */
+function* extend(sizer: Sizer, start: Fit, ceiling: number): Search<Fit> {
+  const from = start.trial.load;
+  const snap = (load: number): number => (load * stepGrowth.min >= ceiling ? ceiling : floorLoad(load));
+  const lasts = nextLimit(sizer, start.trial, ceiling);
+  const isUnchanged = start.applied.every(({ remedy }) => isRoutine(remedy));
+  let load = snap(from === 1 && isUnchanged && lasts >= stepGrowth.first ? lasts : from * stepGrowth.planned);
+  for (let fit = start; ; ) {
+    fit = yield* fitLoad(sizer, fit, load, false);
+    const next = fit.stuck.length > 0 ? load : snap(nextLimit(sizer, fit.trial, ceiling));
+    if (next <= load) return yield* fitLoad(sizer, fit, load, true);
+    load = next;
   }
-  return null;
 }
 
-/** A step that asks the user for something and changes nothing. */
-function noticeStep(type: ScalingChange["type"], design: Design, bottleneck: Bottleneck | null): ScalingStep {
-  return {
-    fromLoad: 1,
-    toLoad: 1,
-    neededInDays: daysUntilLoad(design, 1),
-    bottleneck,
-    change: { type, moves: [] },
-    sizes: [],
-    monthlyCost: null,
-    startingMonthlyCost: null,
-    p99Ms: null,
-    runnerUp: null,
-    ruledOut: [],
-    design,
-  };
+/** Estimates the load at which a resource first needs more than a routine change. */
+function nextLimit(sizer: Sizer, trial: Trial, ceiling: number): number {
+  const [context, growth] = [new RemedyContext(trial, sizer.given), ceiling / trial.load];
+  let limit = ceiling;
+  for (const need of needsOf(sizer, context, trial)) {
+    if (trial.load / need.pressure >= limit) break;
+    // Connections follow the callers' instance counts instead of the load.
+    if (need.resource === "connections") continue;
+    const remedy = sizer.choose(context, { ...need, utilization: need.utilization * growth }, ceiling).at(-1);
+    if (!remedy || !isRoutine(remedy)) limit = Math.min(limit, (trial.load * (remedy?.slack ?? 1)) / need.pressure);
+  }
+  return limit;
 }
 
-function stopAt(goal: Goal, load: number, failure: Sizing): ScalingStop | null {
-  // Connections and pools get their remedies only after every capacity limit has one.
-  const violations = failure.violations.filter((each) => each.type === "utilization" && each.resource === "capacity");
-  const bottleneck = bottleneckAt(goal, load, violations.length > 0 ? { ...failure, violations } : failure);
-  if (bottleneck === null || bottleneck.type === "cost") return null;
-  const reason =
-    bottleneck.type === "utilization"
-      ? explainFinalLimit(goal.assumed, failure.trial, bottleneck)
-      : `More capacity doesn't help enough. ${sloAdvice[bottleneck.type]}`;
-  return { load, bottleneck, reason, ruledOut: ruledOutFor(failure.trial, bottleneck) };
+/** Auto-sizing adds partitions unnoticed, but that's a migration. So name it, and size it for the end of the plan. */
+function* withRepartitions(sizer: Sizer, before: Trial, fit: Fit, ceiling: number): Search<Fit> {
+  const [context, { load }] = [new RemedyContext(fit.trial), fit.trial];
+  const added = before.compiled.resolved.nodes.flatMap(({ node: { id }, settings }) => {
+    const [stream, from] = [context.node(id), Number(settings["partitions"])];
+    const needed = Number(stream.settings["partitions"]);
+    if (!(needed > from && hasAutoPartitions(stream.node))) return [];
+    return {
+      remedy: repartition(context, [stream], needed, ceiling / load),
+      context,
+      need: null,
+      dueAt: (load * from) / needed,
+    };
+  });
+  const next = added.length > 0 && fit.stuck.length === 0 ? yield* withRemedies(sizer, fit, added) : null;
+  return next === null ? fit : yield* fitLoad(sizer, next, load, true);
+}
+
+/** Adds redundancy to the causes of downtime of each journey that misses its availability SLO. */
+function* withRedundancy(sizer: Sizer, fit: Fit): Search<Fit> {
+  const journeys = missesOf(sizer, fit).flatMap((miss) => (miss.type === "availability" ? miss.journey : []));
+  const context = new RemedyContext(fit.trial);
+  const added = unique(journeys.flatMap((journey) => downtimeSources(fit.trial, journey))).flatMap((id) => {
+    const isTried = fit.applied.some(({ remedy }) => remedy.type === "redundancy" && remedy.node === id);
+    const remedy = fit.design.nodes.has(id) && !isTried ? addRedundancy(context, context.node(id)) : null;
+    return remedy === null ? [] : { remedy, context, need: null, dueAt: 1 };
+  });
+  const next = added.length > 0 ? yield* withRemedies(sizer, fit, added) : null;
+  const sized = next && (yield* fitLoad(sizer, next, fit.trial.load, true));
+  return sized?.stuck.length === 0 ? yield* withRedundancy(sizer, sized) : fit;
 }

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { MoveDescription, MoveType, RuledOutMove } from "#src/core/sizing/move.ts";
+import type { RemedyText, RuledOutRemedy } from "#src/core/remedies/remedy.ts";
+import type { Resource } from "#src/core/remedies/usages.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 
 export const defaultScalingLoad = 100;
@@ -64,11 +65,11 @@ export interface ScalingStep {
   readonly slowestJourney?: string | undefined;
   readonly runnerUp: RunnerUp | null;
   /** Moves that would relieve the bottleneck if the design allowed them. */
-  readonly ruledOut: readonly RuledOutMove[];
+  readonly ruledOut: readonly RuledOutRemedy[];
   /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
   readonly design: Design;
-  /** The previous step's design with this step's moves, before any count grows. */
-  readonly startingDesign?: Design;
+  /** The designs whose auto counts follow the load: before any other count grows, and at `toLoad`. A notice has none. */
+  readonly drafts?: Readonly<Record<"start" | "end", Design>>;
 }
 
 export interface ScalingChange {
@@ -76,26 +77,17 @@ export interface ScalingChange {
    * - `instances`: today's architecture, in which only counts grow.
    * - `architecture`: the changes in `moves`.
    * - `add-traffic`: the design has no traffic, so the plan has no other step.
-   * - `review-slo`: no move meets the SLO or prevents the retry storm in `bottleneck`, even at today's load. Later
-   *   steps ignore it.
+   * - `review-slo`: no move meets the SLO or prevents the retry storm in `bottleneck`. Later steps ignore it.
    */
   readonly type: "instances" | "architecture" | "add-traffic" | "review-slo";
   /** In the order that they're needed. Empty unless `type` is `architecture`. */
   readonly moves: readonly PlannedMove[];
 }
 
-type GrowthType = "quota" | "units" | "scale-out" | "repartition" | "connection-limit" | "concurrency";
-
-export interface PlannedMove extends MoveDescription {
-  /**
-   * `scale-out` spreads stored data over more instances. `measure` asks for a capacity that is only a default.
-   * `tolerate` accepts utilization above the target. `storage` asks for retention or disks, and changes no setting.
-   */
-  readonly type: MoveType | GrowthType | "measure" | "tolerate" | "storage";
-  readonly node: string;
+export interface PlannedMove extends RemedyText {
   /** The load by which the move must be in place, estimated from utilization. */
   readonly neededAtLoad: number;
-  /** True if an earlier step raised the same quota or count. */
+  /** True if an earlier step has the same type of change for the component. */
   readonly isRepeated?: boolean;
 }
 
@@ -120,12 +112,7 @@ export type Bottleneck =
       readonly actual: number;
     }
   /** Retries can keep `node` overloaded after a random burst. That happens after `meanSeconds` on average. */
-  | { readonly type: "retry-storm"; readonly node: string; readonly meanSeconds: number }
-  /** Nothing is overloaded, but the change saves `monthlySavings` US dollars per month at `load`. */
-  | { readonly type: "cost"; readonly node: string; readonly load: number; readonly monthlySavings: number };
-
-/** `connections` is a database's connection limit. `pool` and `bandwidth` belong to one of the node's outgoing edges. */
-export type Resource = "capacity" | "rate-limit" | "connections" | "pool" | "bandwidth";
+  | { readonly type: "retry-storm"; readonly node: string; readonly meanSeconds: number };
 
 /** A managed service has no machines to count, so it has `units`, a `concurrency` limit, or a `capacity` in req/s. */
 export type SizeType =
@@ -177,7 +164,7 @@ export interface ScalingStop {
   readonly bottleneck: Bottleneck;
   /** Why no move helps and what to do instead, as one or two sentences. */
   readonly reason: string;
-  readonly ruledOut: readonly RuledOutMove[];
+  readonly ruledOut: readonly RuledOutRemedy[];
 }
 
 export interface ScalingProgress extends Progress {

@@ -1,14 +1,12 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { originOf } from "#src/core/compile/sizing-load.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { withAutoCounts } from "./auto-counts.ts";
-import { finishDesign, metricsOf } from "./build-steps.ts";
+import { metricsOf } from "./build-step.ts";
+import { type Fit, fitLoad, meetSlos, type Search } from "./fit-load.ts";
+import { finishDesign, planSizer, withinStep } from "./plan-sizer.ts";
 import type { ScalingPlan, SizedStep } from "./scaling-plan.ts";
-import { createArchitecture } from "./sizing/architecture.ts";
-import { sizeArchitecture } from "./sizing/size-architecture.ts";
-import { isSloMiss, sloKey } from "./sizing/slo-misses.ts";
-import { createTrial } from "./sizing/trial.ts";
 
 /**
  * Sizes the step that covers a load for that load. Past the end of the plan, it returns the last step's design. Auto
@@ -20,35 +18,16 @@ export function* sizeStep(
   { steps, headroom }: ScalingPlan,
   load: number,
 ): Generator<Progress, SizedStep, undefined> {
-  const step = steps.find(({ toLoad, change }) => load <= toLoad && change.type !== "review-slo") ?? steps.at(-1);
-  if (step === undefined) throw new Error("A scaling plan has at least one step");
-  if (step.change.type === "add-traffic") return { load, design, monthlyCost: null, p99Ms: null };
-  const finish = (planned: Design): SizedStep => {
-    const sizingLoad = Math.min(load, step.toLoad);
-    const automatic = withAutoCounts(planned, design, catalog, sizingLoad);
-    const variant = evaluateVariant({ design: { ...automatic, sizingLoad }, catalog }, {}, sizingLoad);
-    if (variant === null) throw new Error("A planned design has errors");
-    return { ...metricsOf(createTrial(variant)), load, design: automatic };
-  };
-  if (load >= step.toLoad) return finish(step.design);
-  const soFar = steps.slice(0, steps.indexOf(step) + 1);
-  const waived = soFar.flatMap(({ change, bottleneck }) =>
-    change.type === "review-slo" && bottleneck !== null && isSloMiss(bottleneck) ? [sloKey(bottleneck)] : [],
-  );
-  const [start, end] = [step.startingDesign ?? design, step.design].map((each) => {
-    const variant = evaluateVariant({ design: each, catalog });
-    return variant && createArchitecture(variant, catalog);
-  });
-  if (!start || !end) return finish(step.design);
-  const constraints = { catalog, maxUtilization: 1 - headroom, relaxed: new Map(), waived: new Set(waived) };
-  const search = sizeArchitecture(start, load, constraints, new Map(end.sizes.map(({ key, min }) => [key, min])));
-  for (let done = 0; ; done++) {
-    const next = search.next();
-    if (!next.done) {
-      yield { done, total: null };
-      continue;
-    }
-    const { trial, violations } = next.value;
-    return finish(violations.length > 0 ? step.design : finishDesign(trial, step.design));
+  const { drafts, toLoad } = required(steps.find((step) => load <= step.toLoad && step.drafts) ?? steps.at(-1), "step");
+  if (drafts === undefined) return { load, design, monthlyCost: null, p99Ms: null };
+  const sizer = withinStep(planSizer(originOf(design), catalog, headroom, load));
+  function* size(start: Design): Search<Fit> {
+    return yield* meetSlos(sizer, yield* fitLoad(sizer, { design: start, applied: [] }, load, true));
   }
+  const search = load < toLoad ? size(drafts.start) : undefined;
+  let next = search?.next();
+  for (let done = 0; next && !next.done; next = search?.next()) yield { done: done++, total: null };
+  const fit = next?.value?.stuck.length === 0 ? next.value : undefined;
+  const trial = fit?.trial ?? required(sizer.evaluate(drafts.end, Math.min(load, toLoad)), "valid design");
+  return { ...metricsOf(trial), load, design: fit ? finishDesign(sizer.given, fit.design) : drafts.end };
 }

@@ -14,13 +14,13 @@ import type {
 } from "#src/core/component-api/rules/rule-facts.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
-import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import {
   explainFixedInstances,
   explainShardedScaling,
   explainUnitScaling,
   hotShardAdvice,
-} from "#src/core/sizing/scalable-nodes.ts";
+} from "#src/core/remedies/scalable-nodes.ts";
+import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, indexById, sumBy } from "#src/core/util/collections.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 

@@ -3,13 +3,11 @@ import { comparableMachine } from "#src/core/component-api/deployment/hostings.t
 import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import type { ResourceReport } from "#src/core/results/resource-report.ts";
-import { formatBytes, formatCount } from "#src/core/util/format.ts";
+import { formatBytes } from "#src/core/util/format.ts";
 
-/** More than this on one machine isn't a practical fix. Amazon RDS allows 64,000 IOPS on gp3. */
-const [maxMemoryBytes, maxIops] = [1e12, 64_000];
+/** More than this on one machine isn't a practical fix. */
+const maxMemoryBytes = 1e12;
 
 function fixOf({ node }: ResolvedNode, title: string, settings: Settings): Fix {
   return { title, edit: { nodeSettings: { [ownerId(node.id)]: settings } } };
@@ -35,18 +33,4 @@ export function memoryFix(resolved: ResolvedNode, name: string, bytes: number): 
   const larger = comparableMachine(hosting, { ...machine, memoryBytes: needed });
   if (larger === null || larger.memoryBytes < needed) return null;
   return fixOf(resolved, `Move ${name} to ${larger.id}`, { machine: larger.id });
-}
-
-/** Provisions more IOPS if the machine can use them, and otherwise fits the working set in memory. */
-export function diskReadFix(
-  resolved: ResolvedNode,
-  name: string,
-  disk: ResourceReport,
-  workingSetBytes: number,
-): Fix | null {
-  const diskIops = roundUpToNice(disk.used / utilizationTarget);
-  const usable = resolved.kind.deployment(resolved.rawSettings)?.machine?.diskIops ?? maxIops;
-  return diskIops <= Math.min(usable, maxIops)
-    ? fixOf(resolved, `Provision ${formatCount(diskIops)} IOPS for ${name}`, { diskIops })
-    : memoryFix(resolved, name, workingSetBytes);
 }

@@ -2,9 +2,8 @@ import { hotShardFactor } from "#src/core/compile/results/hot-shards.ts";
 import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
+import { hotShardAdvice } from "#src/core/remedies/scalable-nodes.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";
-import type { Fix } from "#src/core/results/finding.ts";
-import { hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatBytes,
@@ -17,7 +16,7 @@ import {
 } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
-import { spreadKeysFix } from "./spread-keys-fix.ts";
+import { spreadKeysFix } from "./capacity-remedy.ts";
 
 /**
  * A hot shard is a risk at or above this utilization, or at any utilization if its load is `alwaysHotFactor` times the
@@ -29,13 +28,11 @@ const alwaysHotFactor = 2;
 /** Estimate: shards are added once a year, and rebalancing takes an hour. */
 const rebalanceMinutesPerYear = 60;
 
-const optionalFix = (fix: Fix | null): { readonly fix?: Fix } => (fix === null ? {} : { fix });
-
 /** The busiest shard has 2× the mean load, or 1.25× the mean at 80% utilization or more. */
 export const hotShard: StructuralRule = {
   id: "structure.hot-shard",
   source: "DeCandia et al. 2007, Dynamo (SOSP): load under skewed keys.",
-  check: ({ design, report, nameOf }) =>
+  check: ({ analysis, report, nameOf }) =>
     report.data.sharding
       .filter(
         ({ hottestUtilization: utilization, hottestOverMean: factor }) =>
@@ -53,7 +50,7 @@ export const hotShard: StructuralRule = {
         detection: `Any shard exceeds ${formatUtilization(hotUtilization)} utilization for five minutes.`,
         response: "Move some of its keys to a new shard.",
         prevention: hotShardAdvice,
-        ...optionalFix(spreadKeysFix(design, node)),
+        ...spreadKeysFix(analysis, node),
       })),
 };
 

@@ -319,7 +319,7 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   const instances = instancesOf(node);
   if (role === "cache" && settings["copies"] === 1)
     return {
-      fix: nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances)),
+      fix: { ...nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances)), action: "Replicate" },
     };
   if (scope !== "instance") return redundancyFix(node);
   // Timeouts or a full queue can fail requests at a count that meets the sizing policy.

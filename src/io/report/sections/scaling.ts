@@ -104,10 +104,7 @@ function stepRow(step: ScalingStep, { title, sizes, ...text }: StepText, limit: 
   const [main, ...others] = groupMoves(step);
   const also = others.map((group) => inSentence(group.title)).join("; ");
   const scales = sizes.length > limit(3) ? `Scales ${formatUnits(sizes.length, "component")}, including ` : "";
-  const note = [
-    also && `${main?.moves[0]?.type === "measure" ? "Then" : "Also"} ${also}.`,
-    sizes.length > 0 && `${scales}${sizes.slice(0, limit(3)).join("; ")}.`,
-  ];
+  const note = [also && `Also ${also}.`, sizes.length > 0 && `${scales}${sizes.slice(0, limit(3)).join("; ")}.`];
   return [
     { text: text.loadRange, note: text.date ?? "" },
     { text: main?.title ?? title, isStrong: true, note: note.filter(Boolean).join(" ") },

@@ -65,6 +65,7 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
     ].join(" and ");
     if (hasNoReplica) {
       const isPerShard = partitions > 1 && (node.kind === "shard" || Number(node.settings["shards"]) > 1);
+      const action = `Add a standby to${isPerShard ? " each shard of" : ""}`;
       return {
         ...common,
         title:
@@ -79,7 +80,7 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
           ? "Send its reads to the primary."
           : "Restart the primary, or restore the latest backup to a new instance.",
         prevention: `Add a standby in another zone. Failover takes about ${formatDurationMs(failoverMs)}.`,
-        fix: nodeFix(`Add a standby to ${isPerShard ? "each shard of " : ""}${name}`, node, { standbys: 1 }),
+        fix: { ...nodeFix(`${action} ${name}`, node, { standbys: 1 }), action },
       };
     }
     return {

@@ -66,6 +66,10 @@ function fallbackProvider({ id, name, kind, definition, callers }: NodeFacts): P
     return { id: fallbackId(edgeId), source: from.id, target: provider.id, settings: fallback };
   });
   return {
-    fix: { title: `Add a fallback provider for ${name}`, edit: { newNodes: [provider], newEdges } },
+    fix: {
+      title: `Add a fallback provider for ${name}`,
+      action: "Add a fallback provider for",
+      edit: { newNodes: [provider], newEdges },
+    },
   };
 }

@@ -2,7 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { placeAddedNodes } from "#src/core/planning/scaling/moves/place-added-nodes.ts";
+import { placeAddedNodes } from "#src/core/remedies/place-added-nodes.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 

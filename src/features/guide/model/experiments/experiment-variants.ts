@@ -1,20 +1,22 @@
-import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design, Settings } from "#src/core/design/document.ts";
-import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
-import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
-import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
-import { proposeMove } from "#src/core/planning/scaling/moves/propose-move.ts";
-import { isDatabase } from "#src/core/sizing/data-access.ts";
-import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
-import type { MoveType } from "#src/core/sizing/move.ts";
-import type { MoveContext } from "#src/core/sizing/move-context.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { addCache } from "#src/core/remedies/add-cache.ts";
+import { addCdn } from "#src/core/remedies/add-cdn.ts";
+import { addInstances, instancesFor } from "#src/core/remedies/add-instances.ts";
+import { isDatabase } from "#src/core/remedies/data-access.ts";
+import { addReplicas, addShards, servesReadsFromReplicas } from "#src/core/remedies/database-remedies.ts";
+import { machineSizes, resize } from "#src/core/remedies/machine-size.ts";
+import { pinGuesses } from "#src/core/remedies/pin-guesses.ts";
+import { isRemedy, type Need, type Offer } from "#src/core/remedies/remedy.ts";
+import type { RemedyContext } from "#src/core/remedies/remedy-context.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { OptimizationId } from "#src/core/what-if/optimization-experiment.ts";
 
 interface Subject {
   /** The stored design. The analyzed copy in `context` has auto-sized instance counts, which must not be saved. */
   readonly design: Design;
-  readonly catalog: Catalog;
-  readonly context: MoveContext;
+  readonly context: RemedyContext;
   readonly node: ResolvedNode;
   readonly utilization: number;
 }
@@ -29,54 +31,66 @@ export interface Variants {
 }
 
 /** Returns an optimization's variants, the reason that the design rules it out, or null if it doesn't apply. */
-export function variantsOf(id: OptimizationId, subject: Subject): Variants | string | null {
-  const { design, node, utilization } = subject;
+export function variantsOf(
+  id: OptimizationId,
+  { design, context, node, utilization }: Subject,
+): Variants | string | null {
   const { kind, settings, serving } = node;
+  const need: Need = {
+    id: node.node.id,
+    node: node.node.id,
+    resource: "capacity",
+    utilization,
+    target: utilizationTarget,
+  };
   const isApplicationServer = ["service", "web-server", "worker", "undecided"].includes(kind.id);
-  const setting = (amounts: readonly number[], changes: (amount: number) => Settings): Variants => ({
-    amounts,
-    build: (amount) => updateNode(design, node.node.id, changes(amount)),
-  });
+  const variants = (offer: (amount: number) => Offer, amounts: readonly number[], assumedAmount?: number) => {
+    const first = amounts[1] === undefined ? null : offer(amounts[1]);
+    const build = (amount: number): Design | null => {
+      const remedy = offer(amount);
+      return isRemedy(remedy) ? pinGuesses(remedy.apply(design)) : null;
+    };
+    return isRemedy(first) ? { amounts, assumedAmount, build } : first;
+  };
   switch (id) {
-    case "index":
-      return Number(settings["scanRatio"] ?? 0) > 0
-        ? setting([0, 1], () => ({ scanRatio: 0, indexes: Number(settings["indexes"] ?? 0) + 1 }))
-        : null;
+    case "index": {
+      const indexed = { scanRatio: 0, indexes: Number(settings["indexes"] ?? 0) + 1 };
+      return variants(
+        () => context.setting(node, { type: "limit", title: "Add an index" }, indexed),
+        settings["scanRatio"] ? [0, 1] : [],
+      );
+    }
     case "instances": {
       if (!isApplicationServer || serving === null || serving.autoscaling !== undefined) return null;
       const current = serving.instances;
-      const needed = Math.max(current + 1, recommendInstances(current * utilization));
-      const counts = new Set([current, Math.ceil(Math.sqrt(current * needed)), needed, 2 * needed]);
-      return setting([...counts], (instances) => ({ instances }));
+      const needed = instancesFor(context, node, need).count;
+      const counts = unique([current, Math.ceil(Math.sqrt(current * needed)), needed, 2 * needed]);
+      return variants((instances) => addInstances(context, node, { ...need, instances }), counts, needed);
     }
     case "larger": {
-      const sizes = isApplicationServer || isDatabase(node) ? machineSizes(node).slice(0, 3) : [];
-      return sizes.length > 1 ? setting(sizes, (vcpus) => machineSettingsFor(node, vcpus)) : null;
+      const sizes = isApplicationServer || isDatabase(node) ? machineSizes(node) : [];
+      const enough = sizes.findIndex((size) => size * utilizationTarget >= Number(sizes[0]) * utilization);
+      const tried = sizes.slice(0, enough < 0 ? undefined : Math.max(3, enough + 1));
+      return variants((vcpus) => resize(context, node, Number.POSITIVE_INFINITY, vcpus), tried);
     }
     case "cache":
-    case "cdn":
-      return moveVariants(subject, id, (hitRatio = 0) => [0, hitRatio / 2, hitRatio, 0.99]);
+    case "cdn": {
+      const offer = (hitRatio?: number): Offer =>
+        id === "cdn" ? addCdn(context, node, hitRatio) : addCache(context, node, node, hitRatio);
+      const assumed = offer();
+      const hitRatio = isRemedy(assumed) ? Number(assumed.hitRatio) : 1;
+      return variants(offer, [0, hitRatio / 2, hitRatio, 0.99], hitRatio);
+    }
     case "replicas": {
       // Existing replicas serve no reads yet, and the experiment must not remove them.
-      const idle = Number(settings["replicasPerShard"] ?? 0);
-      return moveVariants(subject, "read-replicas", () => [0, ...[0, 1, 2, 4].map((more) => Math.max(idle, 1) + more)]);
+      const idle = Math.max(1, Number(settings["replicasPerShard"] ?? 0));
+      const counts = servesReadsFromReplicas(node) ? [] : [0, ...[0, 1, 2, 4].map((more) => idle + more)];
+      return variants((count) => addReplicas(context, node, need, count), counts);
     }
     case "shards":
-      return moveVariants(subject, "shards", () => [1, 2, 4, 8, 16]);
+      return variants(
+        (count) => addShards(context, node, need, count),
+        settings["shards"] === 1 ? [1, 2, 4, 8, 16] : [],
+      );
   }
-}
-
-function moveVariants(
-  { design, catalog, context, node }: Subject,
-  type: MoveType,
-  amounts: (assumedHitRatio?: number) => readonly number[],
-): Variants | string | null {
-  const move = { type, node: node.node.id };
-  const proposal = proposeMove(context, move);
-  if (proposal === null || typeof proposal === "string") return proposal;
-  return {
-    amounts: amounts(proposal.assumedHitRatio),
-    assumedAmount: proposal.assumedHitRatio,
-    build: (amount) => applyMove(design, catalog, move, amount),
-  };
 }

@@ -4,8 +4,8 @@ import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-d
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { MoveContext } from "#src/core/sizing/move-context.ts";
 import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -47,13 +47,13 @@ export function* runExperiments(
   const current = variantOrProblems({ design, catalog }, {}, load);
   if (!current.ok) return current;
   const targets = findTargets(current.value);
-  const context = new MoveContext(current.value.compiled, current.value.prepared);
+  const context = new RemedyContext(current.value);
   const [ids, targetLimit] = remedy === "all" ? [optimizationIds, 1] : [[remedy], maxTargets];
   const planned = ids.flatMap((id) => {
     const found: PlannedExperiment[] = [];
     for (const target of targets) {
       const { node, metrics } = target;
-      const variants = variantsOf(id, { design, catalog, context, node, utilization: metrics.utilization });
+      const variants = variantsOf(id, { design, context, node, utilization: metrics.utilization });
       if (variants !== null && found.push({ id, target, variants }) === targetLimit) break;
     }
     return found;

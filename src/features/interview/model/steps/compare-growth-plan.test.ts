@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import type { ScalingPlan, ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
-import type { MoveType } from "#src/core/sizing/move.ts";
+import type { RemedyType } from "#src/core/remedies/remedy.ts";
 import { designWith } from "#tests/support/editor/session.ts";
 import { compareAnswer } from "./compare-growth-plan.ts";
 
 const sketch = designWith("api", "db");
 const design = { ...sketch, nodes: new Map([...sketch.nodes].map(([id, node]) => [id, { ...node, name: id }])) };
 
-const step = (fromLoad: number, ...types: readonly MoveType[]): ScalingStep => ({
+const step = (fromLoad: number, ...types: readonly RemedyType[]): ScalingStep => ({
   fromLoad,
   toLoad: 10,
   design,

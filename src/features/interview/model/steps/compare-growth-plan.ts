@@ -9,7 +9,7 @@ import {
 } from "#src/core/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
-import type { MoveType } from "#src/core/sizing/move.ts";
+import type { RemedyType } from "#src/core/remedies/remedy.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
@@ -32,7 +32,7 @@ export interface GrowthComparison {
   readonly remarks: readonly { readonly agrees: boolean; readonly text: string }[];
 }
 
-const techniques: Readonly<Record<MoveType, { readonly name: string; readonly pattern: RegExp }>> = {
+const techniques: Partial<Record<RemedyType, { readonly name: string; readonly pattern: RegExp }>> = {
   "larger-machine": {
     name: "a larger machine",
     pattern:
@@ -46,6 +46,12 @@ const techniques: Readonly<Record<MoveType, { readonly name: string; readonly pa
   queue: { name: "a queue", pattern: /\b(queu|kafka|sqs|rabbitmq|async)/i },
   batching: { name: "batching", pattern: /\b(batch|bulk)/i },
   redundancy: { name: "redundancy", pattern: /\b(redundan|standby|failover|multi-?az)/i },
+};
+
+/** The other types of change that include a technique. */
+const alsoUsedBy: Readonly<Record<string, readonly RemedyType[]>> = {
+  shards: ["scale-out", "repartition"],
+  batching: ["queue"],
 };
 
 /** Computes the scaling plan of the candidate's design, with the sizes that the interview assumes. */
@@ -91,7 +97,7 @@ function compareTechniques({ steps, stop, load }: ScalingPlan, text: string): Gr
   const ruledOut = [...steps.flatMap((step) => step.ruledOut), ...(stop?.ruledOut ?? [])];
   const remarks = Object.entries(techniques).flatMap(([type, { name, pattern }]) => {
     const isMentioned = pattern.test(text);
-    const types = type === "shards" && isMentioned ? [type, "scale-out", "repartition"] : [type];
+    const types = [type, ...((isMentioned && alsoUsedBy[type]) || [])];
     const index = steps.findIndex(({ change }) => change.moves.some((move) => types.includes(move.type)));
     if (index >= 0) {
       const verb = isMentioned ? "mention" : "don't mention";

@@ -1,0 +1,176 @@
+import { hasRequests } from "#src/core/compile/results/journey-latencies.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { isScheduledJourney } from "#src/core/design/queries.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
+import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
+import { isGradual, isRoutine, type Need, type Remedy } from "#src/core/remedies/remedy.ts";
+import { firstRemedy, ruledOutFor } from "#src/core/remedies/remedy-catalog.ts";
+import type { Trial } from "#src/core/remedies/usages.ts";
+import { ascending, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
+import { daysUntilLoad } from "./days-until-load.ts";
+import { type AppliedRemedy, type Fit, fitLoad, type Search, type Sizer } from "./fit-load.ts";
+import { finishDesign, withChosenSizes, withinStep } from "./plan-sizer.ts";
+import type { Bottleneck, PlanMetrics, PlannedMove, RunnerUp, ScalingStep } from "./scaling-plan.ts";
+import { sizeRanges } from "./size-ranges.ts";
+import { sloLatencyMs } from "./slo-misses.ts";
+
+/** The plan so far. */
+interface History {
+  readonly today: Trial;
+  /** The end of the last step, or today. */
+  readonly previous: Pick<Fit, "design" | "trial">;
+  readonly steps: readonly ScalingStep[];
+}
+
+/** Rounds a load down to two significant digits. A plan's inputs don't justify more. */
+export function floorLoad(load: number): number {
+  const unit = 10 ** (Math.floor(Math.log10(load) + 1e-9) - 1);
+  return roundToDigits(Math.floor(load / unit + 1e-9) * unit, 2);
+}
+
+/** Describes the step from the end of the previous one to a fit. */
+export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fit: Fit): Search<ScalingStep> {
+  const [fromLoad, toLoad] = [previous.trial.load, fit.trial.load];
+  const upFront = fit.applied.map(({ remedy }) => remedy).filter((remedy) => !isGradual(remedy));
+  function* startWith(remedies: readonly Remedy[]): Search<Fit & { startingDesign: Design }> {
+    const design = remedies.reduce((changed, remedy) => remedy.apply(changed), previous.design);
+    return { ...(yield* fitLoad(withinStep(sizer), { design, applied: [] }, fromLoad, false)), startingDesign: design };
+  }
+  const start = yield* startWith(upFront);
+  // A component that the step adds has its size from the start.
+  const changes = merged(fit.applied).filter(
+    ({ remedy }) => !isRoutine(remedy) && previous.design.nodes.has(remedy.node),
+  );
+  const earlier = steps.flatMap(({ change }) => change.moves);
+  const moveOf = ({ type, node, title, tradeOff, assumptions }: Remedy, dueAt: number): PlannedMove => ({
+    ...{ type, node, title, tradeOff, assumptions },
+    neededAtLoad: floorLoad(clamp(dueAt, fromLoad, toLoad)),
+    ...(earlier.some((move) => move.type === type && move.node === node) && { isRepeated: true }),
+  });
+  const lead = changes.find(({ remedy }) => remedy.type !== "redundancy");
+
+  let runnerUp: RunnerUp | null = null;
+  const isUnused = ({ type, node }: Remedy): boolean =>
+    !changes.some(({ remedy }) => remedy.type === type && remedy.node === node);
+  const other = lead?.need && !isGradual(lead.remedy) ? firstRemedy(lead.context, lead.need, isUnused) : null;
+  if (lead && other) {
+    const isKept = ({ type, node }: Remedy): boolean => type !== lead.remedy.type || node !== lead.remedy.node;
+    const [own, chosen] = [
+      metricsOf((yield* startWith([...upFront.filter(isKept), other])).trial),
+      metricsOf(start.trial),
+    ];
+    runnerUp = {
+      move: moveOf(other, lead.dueAt),
+      load: fromLoad,
+      monthlyCost: own.monthlyCost,
+      p99Ms: own.p99Ms,
+      chosenMonthlyCost: chosen.monthlyCost,
+      chosenP99Ms: chosen.p99Ms,
+      reason: Number(own.monthlyCost) > Number(chosen.monthlyCost) ? "cost" : "effort",
+    };
+  }
+  const finalDesign = finishDesign(sizer.given, fit.design);
+  const { monthlyTotal, isLowerBound, digits } = fit.trial.cost();
+  return {
+    fromLoad,
+    toLoad,
+    neededInDays: daysUntilLoad(sizer.given, fromLoad),
+    bottleneck: lead?.need
+      ? bottleneckOf(lead.need, lead.dueAt * (lead.need.utilization / lead.need.target), fromLoad)
+      : null,
+    change: {
+      type: changes.length === 0 ? "instances" : "architecture",
+      moves: changes.map(({ remedy, dueAt }) => moveOf(remedy, dueAt)),
+    },
+    sizes: sizeRanges(previous.trial, start.trial, fit.trial),
+    monthlyCost: monthlyTotal,
+    isCostLowerBound: isLowerBound,
+    costDigits: digits,
+    startingMonthlyCost: start.trial.cost().monthlyTotal,
+    ...slowestOf(fit.trial),
+    runnerUp,
+    ruledOut: lead?.need?.resource === "capacity" ? ruledOutFor(lead.context, lead.need.node) : [],
+    design: withChosenSizes(finalDesign, today, fit.trial),
+    drafts: { start: start.startingDesign, end: finalDesign },
+  };
+}
+
+/** Within a step, a second resize or split only changes the size of the first. Sorts the rest by when they're due. */
+function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
+  const groups = groupBy(applied, ({ remedy: { type, node }, need }) =>
+    type === "units" || type === "quota" ? `${need?.resource} ${need?.id}` : `${type} ${node}`,
+  );
+  return (
+    [...groups.values()]
+      .map((group) => {
+        const [first, last] = [required(group[0], "remedy"), required(group.at(-1), "remedy")];
+        return { ...first, remedy: { ...first.remedy, type: last.remedy.type, title: last.remedy.title } };
+      })
+      .sort(ascending(({ dueAt }) => dueAt))
+      // Components that share a quota each ask for it.
+      .filter(({ remedy }, index, all) => all.findIndex((other) => other.remedy.title === remedy.title) === index)
+  );
+}
+
+/** Describes a need that was measured at one load as of another. If it's still within its target there, it reaches that. */
+export function bottleneckOf(
+  { node, resource, utilization, target }: Need,
+  measuredAt: number,
+  load: number,
+): Bottleneck {
+  return { type: "utilization", node, resource, utilization: Math.max(target, (utilization * load) / measuredAt) };
+}
+
+/** A step that changes nothing, and asks the user to review an SLO or, without one, to add traffic. */
+export function noticeStep(design: Design, load: number, bottleneck: Bottleneck | null): ScalingStep {
+  return {
+    fromLoad: load,
+    toLoad: load,
+    neededInDays: daysUntilLoad(design, load),
+    bottleneck,
+    change: { type: bottleneck === null ? "add-traffic" : "review-slo", moves: [] },
+    sizes: [],
+    monthlyCost: null,
+    startingMonthlyCost: null,
+    p99Ms: null,
+    runnerUp: null,
+    ruledOut: [],
+    design,
+  };
+}
+
+function slowestOf({ solution, compiled: { model, resolved } }: Trial): Pick<ScalingStep, "p99Ms" | "slowestJourney"> {
+  const journeys = solution().journeys.map((result, index) => {
+    const id = required(model.journeyIds[index], "journey");
+    const { offeredPerSecond } = result;
+    return { id, index, result, offeredPerSecond, isScheduled: isScheduledJourney(resolved.design, id) };
+  });
+  const latencies = withoutScheduledJobs(journeys, ({ index, result }) =>
+    (model.journeys[index]?.latencyTargets ?? []).some(
+      ({ percentile, ms }) => (sloLatencyMs(result, percentile) ?? Number.POSITIVE_INFINITY) > ms,
+    ),
+  ).flatMap(({ id, result }) => {
+    const p99Ms = hasRequests(result) && result.distribution !== null ? quantile(result.distribution, 0.99) : null;
+    return p99Ms === null ? [] : { p99Ms, slowestJourney: id };
+  });
+  return maxBy(latencies, ({ p99Ms }) => p99Ms) ?? { p99Ms: null };
+}
+
+export function metricsOf(trial: Trial): PlanMetrics {
+  const { load, compiled } = trial;
+  const usages = [...trial.usages().values()].filter(({ resource }) => resource !== "connections");
+  const { monthlyTotal, isLowerBound, digits } = trial.cost();
+  return {
+    load,
+    ratePerSecond: load * sumBy(compiled.model.journeys, ({ ratePerSecond }) => ratePerSecond),
+    utilizations: new Map(
+      usages.sort(ascending(({ utilization }) => utilization)).map(({ node, utilization }) => [node, utilization]),
+    ),
+    monthlyCost: monthlyTotal,
+    isCostLowerBound: isLowerBound,
+    costDigits: digits,
+    p99Ms: slowestOf(trial).p99Ms,
+  };
+}

@@ -1,0 +1,122 @@
+import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
+import { addCache } from "./add-cache.ts";
+import { addCdn } from "./add-cdn.ts";
+import { addInstances, instancesFor } from "./add-instances.ts";
+import { addPooler } from "./add-pooler.ts";
+import { hasTopology, holdsData, isDatabase, isQueried, isSelfManaged, isVendorLimit } from "./data-access.ts";
+import { addIops, addReplicas, addShards, servesReadsFromReplicas, spreadKeys } from "./database-remedies.ts";
+import { batchWrites } from "./defer-writes.ts";
+import { isBurstable, resize } from "./machine-size.ts";
+import {
+  addUnits,
+  enlargePool,
+  raiseAssumedCapacity,
+  raiseBandwidth,
+  raiseConnectionLimit,
+  raiseRateLimit,
+  splitQuorum,
+} from "./raise-limits.ts";
+import { excessOf, isRemedy, type Need, type Offer, type Remedy, type RuledOutRemedy } from "./remedy.ts";
+import type { RemedyContext } from "./remedy-context.ts";
+
+/** A remedy must meet the target, or cut utilization to this fraction, to be worth its effort. */
+const usefulFraction = 0.8;
+
+/** Estimates. A larger cluster is worth larger machines, but a node that's larger still takes too long to replace. */
+const smallCluster = { nodes: 24, vcpus: 32 };
+
+/** Estimate. More burstable instances than this cost more than machines that sustain their load. */
+const maxBurstableInstances = 4;
+
+/** Lists the remedies that relieve a resource, from the least disruptive to the most. It solves nothing. */
+export function* remediesFor(context: RemedyContext, need: Need): Generator<Remedy, void, undefined> {
+  const enough = Math.max(usefulFraction, (1 + rounding) / excessOf(need));
+  for (const offer of offersFor(context, context.node(need.node), need)) {
+    if (!isRemedy(offer) || !(offer.remaining < 1 && offer.remaining <= enough)) continue;
+    const { settings } = offer.apply(context.design).nodes.get(offer.node) ?? {};
+    // A higher minimum conflicts only with the count that auto-sizing chose for the analyzed copy.
+    if (settings?.["minInstances"] !== undefined || context.node(offer.node).kind.check(settings).length === 0)
+      yield offer;
+  }
+}
+
+/** Returns the least disruptive remedy that works and that the caller allows. */
+export function firstRemedy(
+  context: RemedyContext,
+  need: Need,
+  isAllowed: (remedy: Remedy) => boolean = () => true,
+): Remedy | null {
+  for (const remedy of remediesFor(context, need)) if (isAllowed(remedy)) return remedy;
+  return null;
+}
+
+function* offersFor(context: RemedyContext, node: ResolvedNode, need: Need): Generator<Offer, void, undefined> {
+  const host = context.compiled.resolved.nodeById.get(node.node.parent ?? "");
+  if (need.resource === "rate-limit") yield raiseRateLimit(context, node, need);
+  else if (need.resource === "bandwidth") yield raiseBandwidth(context, need);
+  else if (need.resource === "pool") yield enlargePool(context, need);
+  else if (need.resource === "connections") {
+    yield addPooler(context, node);
+    yield raiseConnectionLimit(context, node, need);
+    yield addShards(context, node, need);
+  } else if (node.quotas !== undefined) yield addUnits(context, node, need);
+  else if (isVendorLimit(node)) yield raiseAssumedCapacity(context, node, need);
+  else if (host?.serving) yield resize(context, host, excessOf(need));
+  else if ("members" in node.settings) yield splitQuorum(context, node, need);
+  else if (holdsData(node)) yield* dataOffers(context, node, need);
+  else {
+    if (isBurstable(node) && instancesFor(context, node, need).count > maxBurstableInstances)
+      yield resize(context, node, 1, maxBurstableInstances);
+    yield addInstances(context, node, need);
+    yield resize(context, node, excessOf(need));
+    yield addCdn(context, node);
+  }
+}
+
+function* dataOffers(context: RemedyContext, node: ResolvedNode, need: Need): Generator<Offer, void, undefined> {
+  const primary = primaryOf(context.compiled.resolved, node);
+  // A search index replicates itself, so it's a cluster even on one node.
+  const isCluster =
+    !isSelfManaged(node) || node.kind.id === "search-index" || (node.serving?.instances !== 1 && !hasTopology(node));
+  yield spreadKeys(context, primary);
+  yield addIops(context, node, need);
+  if (node.kind.role === "store" && !isDatabase(node)) yield addCdn(context, node);
+  // Another replica needs no restart.
+  if (servesReadsFromReplicas(node)) yield addReplicas(context, node, need);
+  if (isCluster && !isBurstable(node) && instancesFor(context, node, need).count <= smallCluster.nodes)
+    yield addInstances(context, node, need);
+  // One resize is less work than two, if it at most doubles the machine.
+  const { growth = 1 } = need;
+  yield resize(
+    context,
+    node,
+    excessOf(need) * (growth <= 2 ? growth : 1),
+    isCluster && !hasTopology(node) ? smallCluster.vcpus : undefined,
+  );
+  const batching = batchWrites(context, primary, node);
+  // Readers of search and analytics stores already expect a delay.
+  if (isRemedy(batching) && (batching.type === "batching" || isQueried(primary))) yield batching;
+  yield addReplicas(context, node, need);
+  // A replica is behind by milliseconds, but a missed invalidation shows a wrong balance or order for minutes.
+  if (!hasTrait(primary.node, "confirmedWrites")) yield addCache(context, primary, node);
+  yield addShards(context, primary, need);
+  yield addInstances(context, node, need);
+  yield batching;
+}
+
+/** Lists the remedies that would relieve a component if the design allowed them. */
+export function ruledOutFor(context: RemedyContext, id: string): readonly RuledOutRemedy[] {
+  const node = context.node(id);
+  const need = { id, node: id, resource: "capacity", utilization: 1, target: 0.5 } as const;
+  const offers = [
+    ["cache", addCache(context, node)],
+    ["cdn", addCdn(context, node)],
+    ["read-replicas", addReplicas(context, node, need)],
+    ["shards", addShards(context, node, need)],
+    ["queue", batchWrites(context, node)],
+  ] as const;
+  return offers.flatMap(([type, reason]) => (typeof reason === "string" ? { type, node: id, reason } : []));
+}

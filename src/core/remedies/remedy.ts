@@ -1,0 +1,81 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { Usage } from "./usages.ts";
+
+/** The action of each type of remedy, from the most disruptive to the least. Component names complete it. */
+export const remedyActions = {
+  queue: "Queue writes to",
+  shards: "Shard",
+  batching: "Batch writes to",
+  cache: "Add caches in front of",
+  cdn: "Add CDNs in front of",
+  "read-replicas": "Add read replicas to",
+  "larger-machine": "Resize",
+  "scale-out": "Scale out",
+  quota: "Raise the quotas of",
+  repartition: "Repartition",
+  pooler: "Add connection poolers in front of",
+  redundancy: "Add redundancy to",
+  "connection-limit": "Raise the connection limits of",
+  units: "Add capacity to",
+  limit: "Raise the limits of",
+  instances: "Add instances to",
+} as const;
+
+export type RemedyType = keyof typeof remedyActions;
+
+export interface RemedyText {
+  readonly type: RemedyType;
+  /** ID of the component that the remedy changes, or that it adds a component in front of. */
+  readonly node: string;
+  /** An imperative phrase, such as "Add a cache in front of Orders". */
+  readonly title: string;
+  /** What gets worse or harder, as one or two sentences. Empty if nothing does. */
+  readonly tradeOff: string;
+  /** Values that the remedy assumes, such as "The cache of Orders has a hit ratio of 80%." */
+  readonly assumptions: readonly string[];
+}
+
+/** A change to a design. It applies to the design that it was found for, at any instance counts. */
+export interface Remedy extends RemedyText {
+  /** The predicted utilization of the resource, as a fraction of its utilization without the remedy. */
+  readonly remaining: number;
+  /** The factor by which routine changes can grow the capacity before this one is due. Default 1. */
+  readonly slack?: number;
+  /** Set if the remedy adds a cache or a CDN. */
+  readonly hitRatio?: number;
+  apply(design: Design): Design;
+}
+
+/** A remedy, the reason that the design rules it out, or null if it's irrelevant or already in place. */
+export type Offer = Remedy | string | null;
+
+export interface RuledOutRemedy extends Pick<RemedyText, "type" | "node"> {
+  /** A sentence such as "A cache can return stale data, and Checkout requires strong consistency." */
+  readonly reason: string;
+}
+
+/** A resource to relieve. */
+export interface Need extends Usage {
+  /** The utilization to bring it down to. */
+  readonly target: number;
+  /** The further growth that a migration must allow for, so that it happens only once. Default 1. */
+  readonly growth?: number;
+  /** The instance count, if it must also cover a specific failure. */
+  readonly instances?: number | undefined;
+}
+
+/** Returns the factor by which the capacity must grow. */
+export const excessOf = ({ utilization, target }: Need): number => utilization / target;
+
+export const isRemedy = (offer: Offer): offer is Remedy => offer !== null && typeof offer !== "string";
+
+/** Whether a change takes no more than a deployment. */
+export const isRoutine = ({ type }: RemedyText): boolean => type === "instances" || type === "limit";
+
+/** Whether a change can follow the load in small increments. */
+export const isGradual = (remedy: RemedyText): boolean =>
+  isRoutine(remedy) || remedy.type === "scale-out" || remedy.type === "units";
+
+/** Whether a team would keep a change after the load falls again. */
+export const isPermanent = ({ type }: RemedyText): boolean =>
+  ["queue", "shards", "batching", "cache", "cdn"].includes(type);

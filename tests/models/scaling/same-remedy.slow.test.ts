@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { capacityFixes } from "#src/core/advice/questions/capacity-fixes.ts";
+import { overloadedBy } from "#src/core/advice/questions/timed-marks.ts";
+import { reportForRules } from "#src/core/analysis/full-report.ts";
+import { withAutoSizes } from "#src/core/compile/auto-size.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { fitLoad } from "#src/core/planning/scaling/fit-load.ts";
+import { planSizer } from "#src/core/planning/scaling/plan-sizer.ts";
+import { isDatabase } from "#src/core/remedies/data-access.ts";
+import { fixOf } from "#src/core/remedies/remedy-fix.ts";
+import { timedImpact } from "#src/core/transient/timed-impact.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
+import { variantOrProblems } from "#src/core/what-if/variant.ts";
+import { runExperiments } from "#src/features/guide/model/experiments/run-experiments.ts";
+import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { unwrap } from "./forum.ts";
+
+const cases = bySize({
+  small: realisticDesigns.filter(({ id }) => ["cells", "first-sketch", "lakehouse"].includes(id)),
+  full: realisticDesigns,
+});
+
+test.each(cases)(
+  "risks, a spike, the plan, and the guide offer the same fix for the busiest database of $id",
+  ({ open }) => {
+    const today = unwrap(variantOrProblems({ design: open(), catalog }, {}, 1));
+    const databases = today.compiled.resolved.nodes.filter((node) => isDatabase(node) && node.quotas === undefined);
+    const [busiest] = today
+      .loads()
+      .filter(({ id, demandUtilization }) => demandUtilization > 0 && databases.some(({ node }) => node.id === id))
+      .sort((a, b) => b.demandUtilization - a.demandUtilization);
+    if (busiest === undefined) return;
+    const { id } = busiest;
+    const load = Math.max(1.1, 1.3 / busiest.demandUtilization);
+    // Callers that keep up let the whole load reach the database.
+    const { sizingLoad: _load, ...design } = withAutoSizes({ ...open(), sizingLoad: load }, catalog);
+    const changeOf = (edit: DesignEdit | undefined) => edit?.nodeSettings?.[id];
+
+    const { applied } = runToEnd(fitLoad(planSizer(design, catalog, 0.3, load), { design, applied: [] }, load, false));
+    const planned =
+      applied.find(({ need, remedy }) => need?.node === id && remedy.type !== "redundancy") ?? expect.unreachable(id);
+    const expected = changeOf(fixOf(planned.context.design, planned.remedy).edit);
+    expect(expected).toBeDefined();
+
+    const { analysis } = unwrap(variantOrProblems({ design, catalog }, {}, load));
+    const { risks } = reportForRules(analysis, catalog, load, new Set());
+    const risk = risks.find(
+      ({ rule, nodes }) => ["structure.saturated", "node.rejects"].includes(rule) && nodes[0] === id,
+    );
+    expect(changeOf(risk?.fix?.edit)).toEqual(expected);
+
+    const spike = unwrap(
+      runToEnd(timedImpact({ design, catalog }, [{ type: "traffic", amount: load, forMs: 600_000 }], 1)),
+    );
+    expect(changeOf(capacityFixes(spike, overloadedBy(spike)).find(({ node }) => node === id)?.edit)).toEqual(expected);
+
+    if (planned.remedy.type !== "larger-machine") return;
+    const experiment = unwrap(runToEnd(runExperiments(design, catalog, { remedy: "larger", load }))).find(
+      ({ node }) => node === id,
+    );
+    if (experiment && experiment.verdict !== "ruled-out")
+      expect(experiment.changes.nodes.find((node) => node.id === id)?.settings).toMatchObject(expected ?? {});
+  },
+  120_000,
+);
