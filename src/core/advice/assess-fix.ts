@@ -20,6 +20,8 @@ export type FixAssessment =
   /** `explanation` says why the fix isn't offered. */
   | { readonly outcome: "rejected"; readonly explanation: string };
 
+export const survivesOneFailure = "Survives one failed instance, but not the failure of all of them.";
+
 /** Minimum relative improvement for a fix to be worth offering. */
 const minImprovement = 0.01;
 
@@ -55,7 +57,7 @@ function assessBenefit(risk: Risk, change: ReportChange): FixAssessment {
   const remaining = remainingRisks(risk, change);
   if (remaining.length === 0)
     return change.after.risks.some((other) => findingKey(other) === findingKey(risk))
-      ? { outcome: "mitigates", explanation: "Survives one failed instance, but not the failure of all of them." }
+      ? { outcome: "mitigates", explanation: survivesOneFailure }
       : { outcome: "resolves" };
   const explanation = measured ?? estimatedImprovement(risk, remaining);
   return explanation === null

@@ -6,10 +6,10 @@ import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, VariantBudget } from "#src/core/what-if/variant.ts";
-import { assessFix, rulesToRecheck } from "./assess-fix.ts";
+import { assessFix, rulesToRecheck, survivesOneFailure } from "./assess-fix.ts";
 
 /** Maps each finding key to its fix, or to null if the fix was rejected. An unchecked fix has no entry. */
 export type OfferedFixes = Readonly<Record<string, Fix | null>>;
@@ -27,33 +27,36 @@ export function offeredFixes(
   shown: AnalysisReport = state.report,
   maxSize = Number.POSITIVE_INFINITY,
 ): OfferedFixes {
-  const risksByEdit = new Map<string, Risk[]>();
-  for (const risk of openRisks(shown.risks)) {
-    const edit = JSON.stringify(risk.fix?.edit);
-    if (risk.fix !== null) appendTo(risksByEdit, edit, risk);
-  }
+  const fixed = openRisks(shown.risks).flatMap((risk) => (risk.fix === null ? [] : { risk, fix: risk.fix }));
+  const byEdit = [...groupBy(fixed, ({ fix }) => JSON.stringify(fix.edit)).values()].slice(0, maxVerifiedFixes);
+  // The same fix for several components usually works for each, so one variant verifies them all.
+  const pending = [...groupBy(byEdit, ([first]) => first?.fix.action ?? first?.risk.rule).values()];
   const offered: Record<string, Fix | null> = {};
   const sizeBudget = new VariantBudget(maxSize - sizeOf(state.design));
   const budget = stageBudget(state.analysis.prepared, maxVerifiedFixes);
-  for (const risks of [...risksByEdit.values()].slice(0, maxVerifiedFixes)) {
-    if (sizeBudget.isExhausted) break;
-    const edit = risks[0]?.fix?.edit ?? {};
-    const design = affectedBy(state, edit);
-    if (!sizeBudget.take(sizeOf(design))) continue;
+  for (let batch = pending.shift(); batch && !sizeBudget.isExhausted; batch = pending.shift()) {
+    const [entries, edits] = [batch.flat(), batch.flatMap(([first]) => first?.fix.edit ?? [])];
+    const touched = edits.flatMap((edit) => touchedBy(state.design, edit));
+    const design = affectedSubgraph(state, touched);
+    const isTried = (edits.length === 1 || new Set(touched).size === touched.length) && sizeBudget.take(sizeOf(design));
     const after = budget.run(() => {
-      const variant = evaluateVariant(state, { design, edits: [edit], isOneOff: true }, state.report.load);
-      return variant && withCheckedRisks(variant.analysis, state.catalog, variant.report(), rulesToRecheck(risks));
+      const variant = isTried ? evaluateVariant(state, { design, edits, isOneOff: true }, state.report.load) : null;
+      const rules = rulesToRecheck(entries.map(({ risk }) => risk));
+      return variant && withCheckedRisks(variant.analysis, state.catalog, variant.report(), rules);
     });
     if (after === undefined) break;
-    if (after?.omitted !== undefined) continue;
-    for (const risk of risks) {
-      offered[findingKey(risk)] = null;
-      if (after === null || risk.fix === null) continue;
-      const assessment = assessFix(state.design, risk, { before: state.report, after });
-      if (assessment.outcome === "resolves") offered[findingKey(risk)] = risk.fix;
-      if (assessment.outcome === "mitigates")
-        offered[findingKey(risk)] = { ...risk.fix, mitigation: assessment.explanation };
-    }
+    const isSolved = isTried && after?.omitted === undefined;
+    const results = entries.map(({ risk, fix }) => {
+      const assessment = after && assessFix(state.design, risk, { before: state.report, after });
+      const mitigation = assessment?.outcome === "mitigates" && { mitigation: assessment.explanation };
+      return { risk, fix: assessment && assessment.outcome !== "rejected" ? { ...fix, ...mitigation } : null };
+    });
+    // A rejection or a measured improvement could come from another fix of the batch.
+    const isClear = results.every(
+      ({ fix }) => fix !== null && (fix.mitigation ?? survivesOneFailure) === survivesOneFailure,
+    );
+    if (batch.length > 1 && !(isSolved && isClear)) pending.unshift(...batch.map((each) => [each]));
+    else if (isSolved) for (const { risk, fix } of results) offered[findingKey(risk)] = fix;
   }
   return offered;
 }
@@ -70,14 +73,13 @@ export function withOfferedFixes(report: AnalysisReport, offered: OfferedFixes):
   return { ...report, risks };
 }
 
-/** Returns the design with only the journeys that the edit affects. */
-function affectedBy(state: SolvedState, edit: DesignEdit): Design {
+/** Returns the IDs of the components and connections that an edit changes. */
+function touchedBy(design: Design, edit: DesignEdit): readonly string[] {
   const { nodeSettings = {}, edgeSettings = {}, newNodes = [], newEdges = [] } = edit;
-  const touched = [
+  return [
     ...Object.keys(nodeSettings),
     ...Object.keys(edgeSettings),
     ...newNodes.flatMap(({ parent }) => parent ?? []),
     ...newEdges.flatMap(({ source, target }) => [source, target]),
-  ].filter((id) => state.design.nodes.has(id) || state.design.edges.has(id));
-  return affectedSubgraph(state, touched);
+  ].filter((id) => design.nodes.has(id) || design.edges.has(id));
 }
