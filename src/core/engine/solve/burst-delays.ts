@@ -18,7 +18,7 @@ const UNREACHED_DECAYS = 14;
 const MIN_STEP_SIZE = 0.01;
 /** Bursts that add less than this fraction of the service time or reject less than this fraction are ignored. */
 const NEGLIGIBLE = 1e-9;
-/** One queue is within about 2% (`tests/models/accuracy/correlated-delays.ts`), and queues in series within 10% to 25%. */
+/** One queue is within about 2% (`tests/models/accuracy/bursts.ts`), and queues in series within 10% to 25%. */
 const TYPICAL_ERROR_PERCENT = 8;
 
 /** Whether the analysis models short bursts at this station. */
