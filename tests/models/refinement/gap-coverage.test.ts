@@ -17,7 +17,7 @@ const correlated = correlatedDelayCases()
   .filter(({ group }) => group !== "bursts")
   .map((each): Case => ({ ...each, truth: present(correlatedDelays.rows.find(({ name }) => name === each.name)) }));
 
-function oneComponent(type: string, settings: Record<string, unknown>, ratePerSecond: number): DesignText {
+function oneComponent(type: string, settings: object, ratePerSecond: number): DesignText {
   return { nodes: [client, ["target", type, settings]], edges: [["client", "target"]], ratePerSecond };
 }
 

@@ -24,7 +24,7 @@ export class TimeAverage {
   /** Sets the value from `time` on. Throws a RangeError if `time` is before the last change. */
   change(time: number, value: number): void {
     if (!(time >= this.lastChangeTime)) throw new RangeError(`TimeAverage: ${time} is before ${this.lastChangeTime}`);
-    this.area.addProduct(this.level, time - this.lastChangeTime);
+    this.area.add(this.level * (time - this.lastChangeTime));
     this.lastChangeTime = time;
     this.level = value;
   }

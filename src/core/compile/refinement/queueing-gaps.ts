@@ -1,4 +1,4 @@
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { forEachStep, isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
@@ -75,16 +75,13 @@ export function repeatedCallGaps(context: GapContext): readonly ModelGap[] {
 
 /** Sequential visits to exponential queues have exact mean delays, however correlated those are (Jackson 1957). */
 function hasExactMeans(context: GapContext): boolean {
-  let isExact = busyStations(context, MIN_SHARE_WITH_LARGE_ERROR).every(
+  const isExact = busyStations(context, MIN_SHARE_WITH_LARGE_ERROR).every(
     ({ index, result: { accuracy, rejectedPerSecond } }) =>
       accuracy === exactMeansAccuracy ||
       (accuracy.kind === "exact" && rejectedPerSecond === 0 && distanceOf(context, index) === 0),
   );
-  for (const { program } of context.compiled.model.routines)
-    forEachStep(program, (step) => {
-      if (step.op === "hold" || (step.op === "parallel" && step.branches.length > 1)) isExact = false;
-    });
-  return isExact;
+  const blocksOrForks = (step: Program): boolean => step.op === "hold" || isFork(step);
+  return isExact && !context.compiled.model.routines.some(({ program }) => someStep(program, blocksOrForks));
 }
 
 /** Counts a handler's direct calls to a node, which a mean over all requests would hide on a rare path. */

@@ -1,7 +1,7 @@
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { staticOutcomes } from "./load-independent-outcomes.ts";
 import { ProgramFlow } from "./program-flow.ts";
-import { forEachStep } from "./program-walk.ts";
+import { someStep } from "./program-walk.ts";
 import type { RoutineGraph } from "./routine-graph.ts";
 
 /**
@@ -23,11 +23,7 @@ export function intentionalRejectionRates(model: AnalysisModel, graph: RoutineGr
 }
 
 function hasIntentionalReject(program: Program): boolean {
-  let found = false;
-  forEachStep(program, (step) => {
-    if (step.op === "reject" && step.isIntentional === true) found = true;
-  });
-  return found;
+  return someStep(program, (step) => step.op === "reject" && step.isIntentional === true);
 }
 
 /** Disables unintentional `reject` steps. They model component errors and occur only in sequences and `hold` bodies. */

@@ -1,4 +1,4 @@
-import type { AnalysisModel } from "../model/analysis-model.ts";
+import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import {
   copyOutcomes,
   idealOutcomes,
@@ -7,7 +7,7 @@ import {
   relaxToward,
 } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
-import { forEachStep } from "./program-walk.ts";
+import { someStep } from "./program-walk.ts";
 import { redeliver } from "./redelivery.ts";
 import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
 
@@ -63,10 +63,6 @@ export function staticOutcomes(
   return outcomes;
 }
 
-function hasRejectStep(program: Parameters<typeof forEachStep>[0]): boolean {
-  let found = false;
-  forEachStep(program, (step) => {
-    if (step.op === "reject" && step.probability > 0) found = true;
-  });
-  return found;
+function hasRejectStep(program: Program): boolean {
+  return someStep(program, (step) => step.op === "reject" && step.probability > 0);
 }

@@ -52,19 +52,6 @@ export function copyOutcomes(from: OutcomeProbabilities): OutcomeProbabilities {
   };
 }
 
-export function areOutcomesEqual(one: OutcomeProbabilities, other: OutcomeProbabilities): boolean {
-  const same = (first: Float64Array, second: Float64Array): boolean =>
-    first.every((value, index) => value === second[index]);
-  return (
-    same(one.completed, other.completed) &&
-    same(one.rejected, other.rejected) &&
-    same(one.passed, other.passed) &&
-    same(one.succeeded, other.succeeded) &&
-    same(one.failed, other.failed) &&
-    same(one.attempts, other.attempts)
-  );
-}
-
 /**
  * Moves each probability toward its value in `next` by the fraction `weight` of the gap. Returns the largest gap before
  * the move.

@@ -10,6 +10,16 @@ export function forEachStep(program: Program, visit: (step: Program) => void): v
   if (children.length > 0) for (const child of children) forEachStep(child, visit);
 }
 
+/** Whether any step of a request handler meets a condition. */
+export function someStep(program: Program, matches: (step: Program) => boolean): boolean {
+  return matches(program) || childSteps(program).some((child) => someStep(child, matches));
+}
+
+/** Whether a step runs several branches at once. */
+export function isFork(step: Program): step is Program & { readonly op: "parallel" } {
+  return step.op === "parallel" && step.branches.length > 1;
+}
+
 export function childSteps(program: Program): readonly Program[] {
   switch (program.op) {
     case "sequence":

@@ -1,10 +1,10 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow, splitCalls } from "./program-flow.ts";
-import { callsOf } from "./program-walk.ts";
-import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
+import type { RoutineGraph } from "./routine-graph.ts";
 import { stronglyConnectedComponents } from "./strongly-connected-components.ts";
 import type { Traffic } from "./traffic-equations.ts";
 
@@ -19,8 +19,8 @@ export interface Inflow {
 }
 
 /**
- * Where each resource's requests come from. If the fractions sum to less than 1, the rest is external or comes around a
- * call cycle. Resources in the same cycle don't count as origins of each other.
+ * Where each resource's requests come from. If the fractions sum to less than 1, the rest is external.
+ * Resources in the same cycle don't count as origins of each other.
  */
 export interface StreamOrigins {
   /** For each resource, the traffic that it gets from each upstream resource. */
@@ -41,10 +41,6 @@ const ENTRY = -2;
 const externalMix: OriginMix = new Map([[EXTERNAL, 1]]);
 const entryMix: OriginMix = new Map([[ENTRY, 1]]);
 
-/** Iteration over a call cycle stops when no fraction changes by more than this. */
-const TOLERANCE = 1e-10;
-const MAX_SWEEPS = 200;
-
 /** A model and its traffic at peak load, if no station limited throughput. */
 interface Network {
   readonly model: AnalysisModel;
@@ -58,85 +54,30 @@ const cache = new WeakMap<Traffic, StreamOrigins>();
 /**
  * Computes the fraction of each resource's requests that comes directly from each other resource. Delays, rate
  * limiters, and servers that block on calls don't count as origins. After parallel calls, the origins of all branches
- * get equal weight.
+ * get equal weight. A call cycle is followed once.
  */
 export function streamOrigins(network: Network): StreamOrigins {
-  return getOrCreate(cache, network.unthrottled, () => propagateOrigins(network, traceExits(network)));
+  return getOrCreate(cache, network.unthrottled, () => removeFeedback(traceInflows(network)));
 }
 
-/** Returns the origins of the requests that leave each handler. */
-function traceExits({ model, graph, conditions: outcomes }: Network): readonly OriginMix[] {
-  const exits: OriginMix[] = model.routines.map(() => entryMix);
-  const exitWalk = new OriginWalk(model, outcomes, exits, { arrive: ignore, call: ignore });
-  for (let componentIndex = graph.components.length - 1; componentIndex >= 0; componentIndex--) {
-    const members = graph.components[componentIndex] ?? [];
-    const isLoop = isCallLoop(members, graph);
-    sweepToConvergence(() =>
-      members.reduce((maxChange, routine) => {
-        const program = model.routines[routine]?.program;
-        const before = exits[routine] ?? entryMix;
-        const after = program === undefined ? before : exitWalk.run(program, entryMix, 1).mix;
-        exits[routine] = after;
-        return isLoop ? Math.max(maxChange, difference(before, after)) : 0;
-      }, 0),
-    );
-  }
-  return exits;
-}
-
-function propagateOrigins(network: Network, exits: readonly OriginMix[]): StreamOrigins {
-  const { model, graph, conditions: outcomes, unthrottled: traffic } = network;
-  const entries: Map<number, number>[] = model.routines.map(() => new Map());
-  const arrivals: Map<number, number>[] = model.stations.map(() => new Map());
-  for (const { routine, ratePerSecond } of model.journeys) addTo(entries[routine], externalMix, ratePerSecond);
-  for (const members of graph.components) {
-    const inside = new Set(members);
-    const outer = members.map((routine) => entries[routine] ?? new Map<number, number>());
-    const visitAll = (sink: OriginSink): void => {
-      const walk = new OriginWalk(model, outcomes, exits, sink);
-      for (const routine of members) {
-        const program = model.routines[routine]?.program;
-        const rate = traffic.visits[routine] ?? 0;
-        if (program !== undefined && rate > 0) walk.run(program, normalized(entries[routine]), rate);
-      }
-    };
-    const sweep = (): number => {
-      const next = outer.map((entry) => new Map(entry));
-      visitAll({
-        arrive: ignore,
-        call: (call, mix, rate) => {
-          const target = model.calls[call]?.routine ?? -1;
-          if (inside.has(target)) addTo(next[members.indexOf(target)], mix, rate);
-        },
-      });
-      let maxChange = 0;
-      members.forEach((routine, index) => {
-        maxChange = Math.max(maxChange, difference(normalized(entries[routine]), normalized(next[index])));
-        entries[routine] = next[index] ?? new Map();
-      });
-      return maxChange;
-    };
-    if (isCallLoop(members, graph)) sweepToConvergence(sweep);
-    visitAll({
-      arrive: (station, mix, rate) => addTo(arrivals[station], mix, rate),
-      call: (call, mix, rate) => {
-        const target = model.calls[call]?.routine ?? -1;
-        if (!inside.has(target)) addTo(entries[target], mix, rate);
-      },
-    });
-  }
-  const completed = model.stations.map(
-    (_, station) => (traffic.arrivals[station] ?? 0) * (outcomes.completed[station] ?? 1),
+function traceInflows({ model, graph, conditions, unthrottled: traffic }: Network): readonly (readonly Inflow[])[] {
+  const callersFirst = graph.components.flat();
+  const programOf = (routine: number): Program => required(model.routines[routine], "request handler").program;
+  // The origins of the requests that leave each handler.
+  const exits: OriginMix[] = [];
+  const exitWalk = new OriginWalk(model, conditions, exits);
+  for (const routine of callersFirst.toReversed()) exits[routine] = exitWalk.run(programOf(routine), entryMix, 1).mix;
+  const walk = new OriginWalk(model, conditions, exits);
+  for (const { routine, ratePerSecond } of model.journeys) addTo(walk.entries[routine], externalMix, ratePerSecond);
+  for (const routine of callersFirst)
+    walk.run(programOf(routine), normalized(walk.entries[routine]), traffic.visits[routine] ?? 0);
+  return walk.arrivals.map((rates) =>
+    [...normalized(rates)].flatMap(([origin, fraction]) => {
+      const departures = (traffic.arrivals[origin] ?? 0) * (conditions.completed[origin] ?? 1);
+      if (departures <= 0) return [];
+      return { origin, fraction, departureFraction: Math.min(1, (rates.get(origin) ?? 0) / departures) };
+    }),
   );
-  const inflows = (rates: ReadonlyMap<number, number> | undefined): readonly Inflow[] =>
-    [...normalized(rates)].flatMap(([origin, share]) => {
-      const rate = rates?.get(origin) ?? 0;
-      const departures = completed[origin] ?? 0;
-      return origin < 0 || departures <= 0
-        ? []
-        : [{ origin, fraction: share, departureFraction: Math.min(1, rate / departures) }];
-    });
-  return removeFeedback(arrivals.map(inflows));
 }
 
 function removeFeedback(into: readonly (readonly Inflow[])[]): StreamOrigins {
@@ -151,33 +92,25 @@ function removeFeedback(into: readonly (readonly Inflow[])[]): StreamOrigins {
   };
 }
 
-function sweepToConvergence(sweep: () => number): void {
-  for (let round = 0; round < MAX_SWEEPS; round++) if (sweep() <= TOLERANCE) return;
-}
-
-interface OriginSink {
-  arrive(station: number, mix: OriginMix, ratePerSecond: number): void;
-  call(call: number, mix: OriginMix, ratePerSecond: number): void;
-}
-
-const ignore = (): void => undefined;
-
 interface Stream {
   readonly mix: OriginMix;
   readonly rate: number;
 }
 
 class OriginWalk {
+  /** Request rates by origin, into each handler and into each resource. */
+  readonly entries: readonly Map<number, number>[];
+  readonly arrivals: readonly Map<number, number>[];
   private readonly model: AnalysisModel;
   private readonly outcomes: OutcomeProbabilities;
   private readonly exits: readonly OriginMix[];
-  private readonly sink: OriginSink;
 
-  constructor(model: AnalysisModel, outcomes: OutcomeProbabilities, exits: readonly OriginMix[], sink: OriginSink) {
+  constructor(model: AnalysisModel, outcomes: OutcomeProbabilities, exits: readonly OriginMix[]) {
     this.model = model;
     this.outcomes = outcomes;
     this.exits = exits;
-    this.sink = sink;
+    this.entries = model.routines.map(() => new Map());
+    this.arrivals = model.stations.map(() => new Map());
   }
 
   /** Passes traffic through a request handler and returns the rate and origins of the successful requests. */
@@ -187,23 +120,22 @@ class OriginWalk {
       case "sequence":
         return program.steps.reduce((stream, step) => this.run(step, stream.mix, stream.rate), { mix, rate } as Stream);
       case "work":
-        this.sink.arrive(program.station, mix, rate);
+        addTo(this.arrivals[program.station], mix, rate);
         return {
           mix: new Map([[program.station, 1]]),
           rate: rate * (this.outcomes.completed[program.lane ?? program.station] ?? 1),
         };
       case "hold":
-        this.sink.arrive(program.station, mix, rate);
+        addTo(this.arrivals[program.station], mix, rate);
         return this.run(program.body, mix, rate * (this.outcomes.completed[program.lane ?? program.station] ?? 1));
       case "delay":
         return { mix, rate };
       case "call":
         return this.runCall(program.call, mix, rate);
       case "send":
-        for (const { call } of callsOf(program)) {
-          const sent = call === program.call ? rate : rate * (this.outcomes.failed[program.call] ?? 0);
-          this.sink.call(call, mix, sent * (this.outcomes.attempts[call] ?? 1));
-        }
+        this.runCall(program.call, mix, rate);
+        if (program.deadLetters !== undefined)
+          this.runCall(program.deadLetters, mix, rate * (this.outcomes.failed[program.call] ?? 0));
         return { mix, rate };
       case "parallel":
         return {
@@ -237,8 +169,9 @@ class OriginWalk {
 
   private runCall(call: number, mix: OriginMix, rate: number): Stream {
     if (rate === 0) return { mix, rate };
-    this.sink.call(call, mix, rate * (this.outcomes.attempts[call] ?? 1));
-    const exit = this.exits[this.model.calls[call]?.routine ?? -1] ?? entryMix;
+    const callee = required(this.model.calls[call], "call").routine;
+    addTo(this.entries[callee], mix, rate * (this.outcomes.attempts[call] ?? 1));
+    const exit = this.exits[callee] ?? entryMix;
     return { mix: substituteEntry(exit, mix), rate: rate * (this.outcomes.succeeded[call] ?? 1) };
   }
 
@@ -304,12 +237,4 @@ function normalized(rates: ReadonlyMap<number, number> | undefined): OriginMix {
   const mix = new Map<number, number>();
   for (const [origin, rate] of rates) mix.set(origin, rate / total);
   return mix;
-}
-
-function difference(before: OriginMix, after: OriginMix): number {
-  let largest = 0;
-  for (const origin of new Set([...before.keys(), ...after.keys()])) {
-    largest = Math.max(largest, Math.abs((before.get(origin) ?? 0) - (after.get(origin) ?? 0)));
-  }
-  return largest;
 }

@@ -3,7 +3,7 @@ import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import { uniformDistribution } from "../latency/uniform-distribution.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { approximation, exact } from "../model/accuracy.ts";
 import type { Batching } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { groupQueuesByLoad } from "../queueing/balancing/group-queues-by-load.ts";
@@ -94,7 +94,9 @@ export function solveBatchStation(load: StationLoad, batch: Batching): StationSo
     isProcessorSharing: false,
     sojournDistribution: distributions?.sojourn ?? null,
     exactness:
-      load.serviceVariability === 1 && batch.lingerMs === 0 && isSizeIndependent(load, batch) ? exact : approximate,
+      load.serviceVariability === 1 && batch.lingerMs === 0 && isSizeIndependent(load, batch)
+        ? exactAccuracy
+        : approximateAccuracy,
   };
 }
 
@@ -102,18 +104,12 @@ function isSizeIndependent({ serviceTimeMs }: StationLoad, { fixedMs, size }: Ba
   return size === 1 || serviceTimeMs - fixedMs / size <= 1e-12 * serviceTimeMs;
 }
 
-const approximate: Accuracy = {
-  kind: "approximation",
-  model: "M/G^[1,B]/c",
-  source: "Neuts 1967 (bulk service) at the mean batch size, scaled to two moments",
-  typicalErrorPercent: 14,
-};
-const exact: Accuracy = {
-  kind: "exact",
-  model: "M/M^[1,B]/c",
-  source: "Bailey 1954; Chaudhry and Templeton 1983, section 4.2",
-  typicalErrorPercent: null,
-};
+const approximateAccuracy = approximation(
+  "M/G^[1,B]/c",
+  "Neuts 1967 (bulk service) at the mean batch size, scaled to two moments",
+  14,
+);
+const exactAccuracy = exact("M/M^[1,B]/c", "Bailey 1954; Chaudhry and Templeton 1983, section 4.2");
 
 /** Below this load, every batch has one item and finds an idle server. */
 const NO_LOAD = 1e-9;

@@ -11,3 +11,16 @@ export interface Accuracy {
   /** Why no formula comes close, as a clause that follows "because". On an approximation, it marks an estimate. */
   readonly reason?: string;
 }
+
+export function exact(model: string, source: string): Accuracy {
+  return { kind: "exact", model, source, typicalErrorPercent: null };
+}
+
+export function approximation(model: string, source: string, typicalErrorPercent: number | null): Accuracy {
+  return { kind: "approximation", model, source, typicalErrorPercent };
+}
+
+/** Describes an approximation that builds on `base`, so its error is at least that of `base`. */
+export function approximationOf(base: Accuracy, model: string, source: string, errorPercent: number): Accuracy {
+  return approximation(model, source, Math.max(errorPercent, base.typicalErrorPercent ?? 0));
+}

@@ -1,4 +1,4 @@
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation } from "../model/accuracy.ts";
 import { type ErlangA, solveErlangA, type WaitStats } from "./erlang-a.ts";
 import { type AbandonmentDistributions, erlangAWaitDistributions } from "./erlang-a-wait-distributions.ts";
 import { effectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
@@ -89,10 +89,9 @@ function exactnessOf(spec: QueueSpec, isExact: boolean): Accuracy {
       typicalErrorPercent: spec.scalability == null ? null : 1,
     };
   }
-  return {
-    kind: "approximation",
-    model: `${spec.arrivalScv === 1 ? "M" : "GI"}/G/${notation}+M via time-scaled Erlang-A${contended}`,
-    source: "Garnett, Mandelbaum, and Reiman 2002; scaling from Ward and Glynn 2003",
-    typicalErrorPercent: 5,
-  };
+  return approximation(
+    `${spec.arrivalScv === 1 ? "M" : "GI"}/G/${notation}+M via time-scaled Erlang-A${contended}`,
+    "Garnett, Mandelbaum, and Reiman 2002; scaling from Ward and Glynn 2003",
+    5,
+  );
 }

@@ -1,14 +1,13 @@
-import type { Accuracy } from "../model/accuracy.ts";
+import { approximation } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import type { QueueSolution } from "./solve-queue.ts";
 import type { StationLoad } from "./solve-station.ts";
 
-const exactness: Accuracy = {
-  kind: "approximation",
-  model: "connection limit, between separate queues and one shared queue",
-  source: "geometric queue length (Kleinrock 1975)",
-  typicalErrorPercent: 10,
-};
+const exactness = approximation(
+  "connection limit, between separate queues and one shared queue",
+  "geometric queue length (Kleinrock 1975)",
+  10,
+);
 
 /**
  * Solves instances that each queue a few requests, while the rest share the proxy's queue. A separate queue's length is

@@ -1,4 +1,4 @@
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { idleServerStates } from "./idle-server-states.ts";
 import { conditionalWaitScv } from "./mg1.ts";
@@ -64,10 +64,9 @@ export function solveContendedQueue(spec: QueueSpec, scalability: Scalability, s
 }
 
 function contentionExactness(isExact: boolean): Accuracy {
-  return {
-    kind: "approximation",
-    model: isExact ? "M/M/c with server contention" : "M/G/c with server contention",
-    source: "universal scalability law: Gunther 1993; birth–death: Kleinrock 1975, section 3.1",
-    typicalErrorPercent: isExact ? 1 : 5,
-  };
+  return approximation(
+    isExact ? "M/M/c with server contention" : "M/G/c with server contention",
+    "universal scalability law: Gunther 1993; birth–death: Kleinrock 1975, section 3.1",
+    isExact ? 1 : 5,
+  );
 }

@@ -1,4 +1,4 @@
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { type Abandonment, solveAbandonmentQueue } from "./abandonment-queue.ts";
 import { solveContendedQueue } from "./contended-queue.ts";
@@ -174,17 +174,16 @@ function lerp(first: number, second: number, fraction: number): number {
 }
 
 const NO_WAITING = { waitProbability: 0, conditionalMeanWait: 0, conditionalScv: 1 } as const;
-const ROUND_ROBIN_BLOCKING: Accuracy = exact("E_N/G/c with no queue (round robin)", "Takács 1962");
-const APPROXIMATE_ROUND_ROBIN_BLOCKING: Accuracy = approximation("E_N/G/c with no queue", "Takács 1962 (GI/M/c)", 4);
-const BIRTH_DEATH: Accuracy = exact("M/M/c/K", "Kleinrock 1975, section 3.6");
-const ERLANG_B: Accuracy = exact("Erlang loss (M/G/c/c)", "Erlang 1917; insensitivity: Sevastyanov 1957");
-const EMBEDDED_CHAIN: Accuracy = exact("M/G/1/K", "Kendall 1953; recursion: Ramaswami 1988");
-const EFFECTIVE_QUEUE_LIMIT: Accuracy = {
-  kind: "approximation",
-  model: "M/G/c/K via effective queue length",
-  source: "Kimura 1996; MacGregor Smith 2003",
-  typicalErrorPercent: 4,
-};
+const ROUND_ROBIN_BLOCKING = exact("E_N/G/c with no queue (round robin)", "Takács 1962");
+const APPROXIMATE_ROUND_ROBIN_BLOCKING = approximation("E_N/G/c with no queue", "Takács 1962 (GI/M/c)", 4);
+const BIRTH_DEATH = exact("M/M/c/K", "Kleinrock 1975, section 3.6");
+const ERLANG_B = exact("Erlang loss (M/G/c/c)", "Erlang 1917; insensitivity: Sevastyanov 1957");
+const EMBEDDED_CHAIN = exact("M/G/1/K", "Kendall 1953; recursion: Ramaswami 1988");
+const EFFECTIVE_QUEUE_LIMIT = approximation(
+  "M/G/c/K via effective queue length",
+  "Kimura 1996; MacGregor Smith 2003",
+  4,
+);
 
 function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Accuracy {
   if (arrivalScv !== 1) {
@@ -203,12 +202,4 @@ function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Ac
   if (scv > 4) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9);
   if (scv === 0) return approximation("M/D/c", "Cosmetatos 1975", 2);
   return approximation("M/G/c", "Kimura 1986", scv > 2 ? 5 : 2);
-}
-
-function exact(model: string, source: string): Accuracy {
-  return { kind: "exact", model, source, typicalErrorPercent: null };
-}
-
-function approximation(model: string, source: string, typicalErrorPercent: number | null): Accuracy {
-  return { kind: "approximation", model, source, typicalErrorPercent };
 }

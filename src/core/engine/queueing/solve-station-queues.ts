@@ -1,5 +1,5 @@
 import { bisect } from "#src/core/util/numbers.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import { withReplacement } from "./balancing/draws-with-replacement.ts";
 import { groupQueuesByLoad, type QueueLoadGroup } from "./balancing/group-queues-by-load.ts";
@@ -222,29 +222,18 @@ function loadWithWait(servers: number, meanWait: number): number {
 function sharingExactness(isPoisson: boolean, isExact: boolean, queueLimit: number | null): Accuracy {
   const notation = queueLimit === null ? "c" : "c/K";
   if (isExact) {
-    return {
-      kind: "exact",
-      model: `M/M/${notation} processor sharing`,
-      source: "Coffman, Muntz, and Trotter 1970; mean: Kelly 1979",
-      typicalErrorPercent: null,
-    };
+    return exact(`M/M/${notation} processor sharing`, "Coffman, Muntz, and Trotter 1970; mean: Kelly 1979");
   }
-  return {
-    kind: "approximation",
-    model: `${isPoisson ? "M" : "GI"}/G/${notation} processor sharing`,
-    source: isPoisson
+  return approximation(
+    `${isPoisson ? "M" : "GI"}/G/${notation} processor sharing`,
+    isPoisson
       ? "exact mean: Kelly 1979; distribution fitted to the variance of Yashkov 1983"
       : "mean from exponential service; distribution fitted to the variance of Yashkov 1983",
-    typicalErrorPercent: isPoisson ? 5 : 8,
-  };
+    isPoisson ? 5 : 8,
+  );
 }
 
-export const NO_QUEUEING: Accuracy = {
-  kind: "exact",
-  model: "no queueing",
-  source: "no load",
-  typicalErrorPercent: null,
-};
+export const NO_QUEUEING = exact("no queueing", "no load");
 
 const IDLE: QueueSolution = {
   rejectedFraction: 0,

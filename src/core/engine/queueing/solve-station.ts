@@ -3,7 +3,7 @@ import { constantDistribution } from "../latency/basic-distributions.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { mixture } from "../latency/mixture.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, exact } from "../model/accuracy.ts";
 import type { Dispatch, Scalability, Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
@@ -277,9 +277,4 @@ function lowestAccuracy(groups: readonly SolvedQueues[]): Accuracy {
   return worst;
 }
 
-const SATURATED: Accuracy = {
-  kind: "exact",
-  model: "fluid limit (saturated)",
-  source: "throughput equals capacity; no steady state",
-  typicalErrorPercent: null,
-};
+const SATURATED = exact("fluid limit (saturated)", "throughput equals capacity; no steady state");

@@ -1,7 +1,7 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { Limiter } from "../model/analysis-model.ts";
 import { erlangB, poissonProbability } from "../queueing/erlang-formulas.ts";
 import { solveMG1K } from "../queueing/mg1k.ts";
@@ -63,19 +63,10 @@ export function limiterExactness({ policy }: Limiter): Accuracy {
     case "sliding-log":
       return exact("Erlang's loss formula (M/D/N/N)", "Erlang 1917");
     case "sliding-counter":
-      return {
-        kind: "approximation",
-        model: "Hayward's approximation of a sliding counter",
-        source: "Fredericks 1980",
-        typicalErrorPercent: 5,
-      };
+      return approximation("Hayward's approximation of a sliding counter", "Fredericks 1980", 5);
     default:
       return assertNever(policy, "limiter policy");
   }
-}
-
-function exact(model: string, source: string): Accuracy {
-  return { kind: "exact", model, source, typicalErrorPercent: null };
 }
 
 /** Above this many mean arrivals per window, direct summation costs more than its extra precision is worth. */

@@ -1,6 +1,6 @@
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
 import type { StationResult } from "../model/solution.ts";
 import { groupedTrafficErrors, shapedTrafficErrors } from "./arrival-errors.ts";
@@ -328,19 +328,13 @@ function worseCaveat(first: AccuracyCaveat | null, second: AccuracyCaveat | null
   return second.errorPercent > first.errorPercent ? second : first;
 }
 
-const trafficEquations: Accuracy = {
-  kind: "exact",
-  model: "Traffic equations",
-  source: "Jackson 1957",
-  typicalErrorPercent: null,
-};
+const trafficEquations = exact("Traffic equations", "Jackson 1957");
 
 function applyCaveat(base: Accuracy, caveat: AccuracyCaveat | null): Accuracy {
   if (caveat === null || caveat.errorPercent <= (base.typicalErrorPercent ?? 0)) return base;
-  return {
-    kind: "approximation",
-    model: `${base.model}, ${caveat.description}`,
-    source: `${base.source}; ${caveat.source}`,
-    typicalErrorPercent: roundToDigits(caveat.errorPercent, 2),
-  };
+  return approximation(
+    `${base.model}, ${caveat.description}`,
+    `${base.source}; ${caveat.source}`,
+    roundToDigits(caveat.errorPercent, 2),
+  );
 }

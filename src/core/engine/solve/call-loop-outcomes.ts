@@ -1,4 +1,4 @@
-import { forEachStep } from "../flow/program-walk.ts";
+import { callsOf, isFork, someStep } from "../flow/program-walk.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
@@ -39,21 +39,22 @@ export function reduceToMoments(outcome: Outcome): Outcome {
  * solver (`LoopEquations`) applies.
  */
 export function hasPointwiseTransform(prepared: PreparedModel, routine: number): boolean {
-  const loop = prepared.loopOf[routine];
-  let isPointwise = true;
-  const program = prepared.model.routines[routine]?.program;
-  if (program === undefined) return false;
-  forEachStep(program, (step) => {
-    if (step.op === "parallel" && step.branches.length > 1) isPointwise = false;
-    if (step.op === "hold") isPointwise = false;
-    const called = step.op === "call" ? [step.call] : step.op === "lookup" ? [step.callOnHit, step.callOnMiss] : [];
-    for (const call of called) {
-      const site = prepared.model.calls[call];
-      if (site === undefined || prepared.loopOf[site.routine] !== loop) continue;
-      if (site.timeoutMs !== null || site.hedgeAfterMs !== null) isPointwise = false;
-    }
-  });
-  return isPointwise;
+  const { model, loopOf } = prepared;
+  const program = model.routines[routine]?.program;
+  const isTimedLoopCall = (call: number): boolean => {
+    const site = model.calls[call];
+    return (
+      site !== undefined && loopOf[site.routine] === loopOf[routine] && (site.timeoutMs ?? site.hedgeAfterMs) !== null
+    );
+  };
+  return (
+    program !== undefined &&
+    !someStep(
+      program,
+      (step) =>
+        isFork(step) || step.op === "hold" || callsOf(step).some(({ call, isSync }) => isSync && isTimedLoopCall(call)),
+    )
+  );
 }
 
 /** Returns the values to compare between iterations to detect convergence. */

@@ -1,6 +1,6 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
-import { callsOf, forEachStep } from "../flow/program-walk.ts";
+import { callsOf, forEachStep, isFork, someStep } from "../flow/program-walk.ts";
 import { buildRoutineGraph } from "../flow/routine-graph.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { AnalysisModel, JourneyEntry, Station } from "../model/analysis-model.ts";
@@ -274,13 +274,8 @@ export function computeCycleVisits(
 }
 
 function isSequential(model: AnalysisModel, routine: number): boolean {
-  let sequential = true;
   const program = model.routines[routine]?.program;
-  if (program === undefined) return true;
-  forEachStep(program, (step) => {
-    if (step.op === "parallel" && step.branches.length > 1) sequential = false;
-  });
-  return sequential;
+  return program === undefined || !someStep(program, isFork);
 }
 
 interface IterationState {

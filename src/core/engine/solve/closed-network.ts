@@ -4,7 +4,7 @@ import { solveLinearizer } from "../closed-network/linearizer.ts";
 import type { SharedStation } from "../closed-network/multiclass-network.ts";
 import { type ClosedNetwork, isSolvable, maxCyclesPerMs, solveClosedNetwork } from "../closed-network/product-form.ts";
 import { mixture } from "../latency/mixture.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { type ArrivalTail, waitDistributionFromTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
@@ -77,27 +77,23 @@ export interface ClosedWaitsSolution {
   readonly converged: boolean;
 }
 
-const exactAccuracy: Accuracy = {
-  kind: "exact",
-  model: "Closed product-form network, mean value analysis",
-  source: "Gordon and Newell 1967; Reiser and Lavenberg 1980",
-  typicalErrorPercent: null,
-};
-const multiclassAccuracy: Accuracy = {
-  kind: "approximation",
-  model: "Approximate multiclass mean value analysis",
-  source: "Chandy and Neuse 1982 (Linearizer); Reiser and Kobayashi 1975 (open classes)",
-  typicalErrorPercent: 3,
-};
+const exactAccuracy = exact(
+  "Closed product-form network, mean value analysis",
+  "Gordon and Newell 1967; Reiser and Lavenberg 1980",
+);
+const multiclassAccuracy = approximation(
+  "Approximate multiclass mean value analysis",
+  "Chandy and Neuse 1982 (Linearizer); Reiser and Kobayashi 1975 (open classes)",
+  3,
+);
 /** `typicalErrorPercent` was measured on random designs. See `tests/slow/two-solvers.test.ts`. */
 const mixedNetworkAccuracy: Accuracy = { ...multiclassAccuracy, typicalErrorPercent: 10 };
 export const exactMeansAccuracy: Accuracy = { ...mixedNetworkAccuracy, model: "Mixed network with fitted percentiles" };
-const nonProductFormAccuracy: Accuracy = {
-  kind: "approximation",
-  model: "Approximate mean value analysis for blocking I/O or general service times",
-  source: "Schweitzer 1979; Reiser 1979",
-  typicalErrorPercent: 10,
-};
+const nonProductFormAccuracy = approximation(
+  "Approximate mean value analysis for blocking I/O or general service times",
+  "Schweitzer 1979; Reiser 1979",
+  10,
+);
 
 const EPSILON = 1e-9;
 /**

@@ -1,5 +1,5 @@
 import { contentionSlowdown } from "../closed-network/contention-slowdown.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { approximation } from "../model/accuracy.ts";
 import {
   type ClosedWaitsSolution,
   solveClosedWaits,
@@ -7,12 +7,11 @@ import {
   type VisitingClass,
 } from "./closed-network.ts";
 
-const contentionAccuracy: Accuracy = {
-  kind: "approximation",
-  model: "Mean value analysis with Universal Scalability Law service times",
-  source: "Reiser and Lavenberg 1980; Gunther 1993",
-  typicalErrorPercent: 10,
-};
+const contentionAccuracy = approximation(
+  "Mean value analysis with Universal Scalability Law service times",
+  "Reiser and Lavenberg 1980; Gunther 1993",
+  10,
+);
 
 /** The iteration stops when no slowdown factor changes by more than this relative amount. */
 const TOLERANCE = 1e-10;

@@ -196,15 +196,14 @@ function buildSolveSteps(
 }
 
 /**
- * Returns a request handler's synchronous calls, or null if its result can't be cached. Rate limiters, parallel calls,
- * and priorities prevent caching because they depend directly on request rates.
+ * Returns a request handler's synchronous calls, or null if its result can't be cached. Rate limiters and priorities
+ * prevent caching because they depend directly on request rates.
  */
 function cacheableCallsOf(program: Program): SolveStep["cacheableCalls"] {
   const calls: number[] = [];
   let isCacheable = true;
   forEachStep(program, (step) => {
-    if (step.op === "limit" || step.op === "parallel" || (step.op === "work" && step.lane !== undefined))
-      isCacheable = false;
+    if (step.op === "limit" || (step.op === "work" && step.lane !== undefined)) isCacheable = false;
     for (const { call, isSync } of callsOf(step)) if (isSync) calls.push(call);
   });
   return isCacheable ? calls : null;

@@ -2,7 +2,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { type Accuracy, approximationOf } from "../model/accuracy.ts";
 import type { Priorities, Station } from "../model/analysis-model.ts";
 import { type ClassLoad, solvePriorityQueue, sumClassLoads } from "../queueing/priority-queue.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
@@ -100,12 +100,7 @@ function priorityAccuracy(
   const hasUniformService =
     load.serviceVariability === 1 && demands.every(({ distribution }) => distribution === demands[0]?.distribution);
   if (isSimple && isPoisson && hasUniformService) return { ...accuracy, model, source };
-  return {
-    kind: "approximation",
-    model,
-    source,
-    typicalErrorPercent: Math.max(TYPICAL_ERROR_PERCENT, accuracy.typicalErrorPercent ?? 0),
-  };
+  return approximationOf(accuracy, model, source, TYPICAL_ERROR_PERCENT);
 }
 
 /**

@@ -2,7 +2,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
-import type { Accuracy } from "../model/accuracy.ts";
+import { approximationOf } from "../model/accuracy.ts";
 import { shapedWait } from "../queueing/shaped-wait.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
 import { mixWeighted, type WeightedDistribution } from "./outcome.ts";
@@ -48,7 +48,9 @@ export function withServiceShape(
     return {
       ...solution,
       sojournDistribution: lazyDistribution(() => sequence([servedWaitDistribution, served()])),
-      exactness: isRare ? exactness : approximate(exactness, exactness.model + TWO_MOMENT_SUFFIX, exactness.source, 15),
+      exactness: isRare
+        ? exactness
+        : approximationOf(exactness, exactness.model + TWO_MOMENT_SUFFIX, exactness.source, 15),
     };
   }
   const servers = load.dispatch === "shared-queue" ? load.servers * load.queues : load.servers;
@@ -61,11 +63,6 @@ export function withServiceShape(
     waitDistribution: wait.distribution,
     servedWaitDistribution: wait.distribution,
     sojournDistribution: sequence([wait.distribution, service]),
-    exactness: approximate(exactness, model, "Pollaczek 1930; Khinchine 1932", servers === 1 ? 0.5 : 5),
+    exactness: approximationOf(exactness, model, "Pollaczek 1930; Khinchine 1932", servers === 1 ? 0.5 : 5),
   };
-}
-
-function approximate(base: Accuracy, model: string, source: string, errorPercent: number): Accuracy {
-  const typicalErrorPercent = Math.max(errorPercent, base.typicalErrorPercent ?? 0);
-  return { kind: "approximation", model, source, typicalErrorPercent };
 }

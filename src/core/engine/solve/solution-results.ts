@@ -2,6 +2,7 @@ import { addTo } from "#src/core/util/collections.ts";
 import { consumerOf } from "../flow/redelivery.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
+import { approximation, exact } from "../model/accuracy.ts";
 import type { Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type {
@@ -116,12 +117,7 @@ function capacityOf(state: StationState, servers: number, completedPerSecond: nu
   return state.meanServiceMs > 0 ? (servers * 1000) / state.meanServiceMs : Number.POSITIVE_INFINITY;
 }
 
-const blockedForeverAccuracy = {
-  kind: "approximation",
-  model: "Blocking I/O with no steady state",
-  source: "Little 1961",
-  typicalErrorPercent: null,
-} as const;
+const blockedForeverAccuracy = approximation("Blocking I/O with no steady state", "Little 1961", null);
 
 function sojournDistribution(
   prepared: PreparedModel,
@@ -190,18 +186,8 @@ export function breakerResults(prepared: PreparedModel, flows: SolvedFlows): rea
   });
 }
 
-const renewalCycle = {
-  kind: "approximation",
-  model: "Renewal cycle of a circuit breaker",
-  source: "Smith 1955; Siegert 1951",
-  typicalErrorPercent: 8,
-} as const;
-const neverOpen = {
-  kind: "exact",
-  model: "Always-closed circuit breaker",
-  source: "By definition",
-  typicalErrorPercent: null,
-} as const;
+const renewalCycle = approximation("Renewal cycle of a circuit breaker", "Smith 1955; Siegert 1951", 8);
+const neverOpen = exact("Always-closed circuit breaker", "By definition");
 
 export function callResults(flows: SolvedFlows, caveats: () => AccuracyCaveats): readonly CallResult[] {
   const { attempts, failed } = flows.conditions;

@@ -1,3 +1,4 @@
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { QueueSolution } from "../solve-queue.ts";
 import type { BalancedQueues } from "./load-balanced-queues.ts";
 
@@ -33,11 +34,10 @@ export function withReplacement(
     ...distinct,
     waitProbability: probability,
     conditionalMeanWait: (waitProbability * conditionalMeanWait + added) / probability,
-    exactness: {
-      kind: "approximation",
-      model: "two random draws with replacement",
-      source: "Mitzenmacher 2001; Peres, Talwar, and Wieder 2010",
-      typicalErrorPercent: 10,
-    },
+    exactness: approximation(
+      "two random draws with replacement",
+      "Mitzenmacher 2001; Peres, Talwar, and Wieder 2010",
+      10,
+    ),
   };
 }

@@ -1,4 +1,4 @@
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { Scalability } from "#src/core/engine/model/analysis-model.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { WaitStats } from "../erlang-a.ts";
@@ -305,8 +305,4 @@ function pooledQueue(balanced: BalancedQueues): QueueSpec {
     variability,
     queueLimit: queueLimit === null ? null : queues * queueLimit,
   };
-}
-
-function approximation(model: string, source: string, typicalErrorPercent: number): Accuracy {
-  return { kind: "approximation", model, source, typicalErrorPercent };
 }

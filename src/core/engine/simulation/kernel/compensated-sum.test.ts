@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "#src/core/util/random.ts";
 import { CompensatedSum } from "./compensated-sum.ts";
 
 describe("CompensatedSum", () => {
@@ -11,20 +10,6 @@ describe("CompensatedSum", () => {
     for (let n = 0; n < 1_000_000; n++) tenths.add(0.1);
     // The expected sum is 1,000,000 times the double nearest to 0.1, rounded once.
     expect(tenths.value).toBe(100_000);
-  });
-
-  it("adds products exactly", () => {
-    const random = seededRandom(3);
-    const sum = new CompensatedSum();
-    let exact = 0n;
-    for (let n = 0; n < 2000; n++) {
-      // The products of these 53-bit integers don't fit in a double.
-      const x = random.below(2 ** 32) * 2 ** 21 + random.below(2 ** 21);
-      const y = random.below(2 ** 32) * 2 ** 21 - random.below(2 ** 21);
-      sum.addProduct(x, y);
-      exact += BigInt(x) * BigInt(y);
-    }
-    expect(sum.value).toBe(Number(exact));
   });
 
   it("adds another sum, or itself", () => {

@@ -1,82 +1,39 @@
-import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { callsOf, forEachStep, isFork } from "#src/core/engine/flow/program-walk.ts";
+import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { addTo, appendTo } from "#src/core/util/collections.ts";
 import { layeredAccuracy } from "../pools/pool-limited-delays.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 
-const jackson: Accuracy = {
-  kind: "approximation",
-  model: "Jackson network, assuming independent sojourn times",
-  source: "Jackson 1957; Reich 1963",
-  typicalErrorPercent: 0.3,
-};
-const decomposition: Accuracy = {
-  kind: "approximation",
-  model: "Separate queues, assuming Poisson arrivals",
-  source: "Kleinrock 1964",
-  typicalErrorPercent: 4,
-};
+const jackson = approximation("Jackson network, assuming independent sojourn times", "Jackson 1957; Reich 1963", 0.3);
+const decomposition = approximation("Separate queues, assuming Poisson arrivals", "Kleinrock 1964", 4);
 /** Arrivals are furthest from Poisson after constant service times and for requests that reuse a resource. */
 const coarseDecomposition: Accuracy = { ...decomposition, typicalErrorPercent: 12 };
 /** Below this service time variability (variance / mean²), outgoing traffic is smoother than the model assumes. */
 const NEAR_DETERMINISTIC_SCV = 0.2;
 const BUSY_WAIT_PROBABILITY = 0.05;
-const closedNetwork: Accuracy = {
-  kind: "approximation",
-  model: "Closed network, assuming independent queueing delays",
-  source: "Lavenberg and Reiser 1980",
-  typicalErrorPercent: 1,
-};
-const mixedDemands: Accuracy = {
-  kind: "approximation",
-  model: "Two-moment approximation for a queue with mixed service times",
-  source: "Pollaczek 1930; Khinchine 1932",
-  typicalErrorPercent: 3,
-};
-const methodOfLayers: Accuracy = {
-  kind: "approximation",
-  model: "Method of layers for blocking I/O",
-  source: "Rolia and Sevcik 1995",
-  typicalErrorPercent: 4,
-};
-const forkJoin: Accuracy = {
-  kind: "approximation",
-  model: "Slowest of parallel calls, assuming independent branches",
-  source: "order statistics",
-  typicalErrorPercent: 5,
-};
-const quorum: Accuracy = {
-  kind: "approximation",
-  model: "Quorum, assuming independent replicas",
-  source: "order statistics",
-  typicalErrorPercent: 4,
-};
-const repeatedVisits: Accuracy = {
-  kind: "approximation",
-  model: "Repeated visits, assuming independent queueing delays",
-  source: "Jackson 1957",
-  typicalErrorPercent: 6,
-};
-const independentAttempts: Accuracy = {
-  kind: "approximation",
-  model: "Retries and hedged requests, assuming independent attempts",
-  source: "Dean and Barroso 2013",
-  typicalErrorPercent: 5,
-};
-const averagedCycle: Accuracy = {
-  kind: "approximation",
-  model: "Circuit breaker averaged over its open-close cycle",
-  source: "Smith 1955",
-  typicalErrorPercent: 8,
-};
-const exact: Accuracy = {
-  kind: "exact",
-  model: "Independent sojourn times along an overtake-free path",
-  source: "Burke 1956; Reich 1957",
-  typicalErrorPercent: null,
-};
+const closedNetwork = approximation(
+  "Closed network, assuming independent queueing delays",
+  "Lavenberg and Reiser 1980",
+  1,
+);
+const mixedDemands = approximation(
+  "Two-moment approximation for a queue with mixed service times",
+  "Pollaczek 1930; Khinchine 1932",
+  3,
+);
+const methodOfLayers = approximation("Method of layers for blocking I/O", "Rolia and Sevcik 1995", 4);
+const forkJoin = approximation("Slowest of parallel calls, assuming independent branches", "order statistics", 5);
+const quorum = approximation("Quorum, assuming independent replicas", "order statistics", 4);
+const repeatedVisits = approximation("Repeated visits, assuming independent queueing delays", "Jackson 1957", 6);
+const independentAttempts = approximation(
+  "Retries and hedged requests, assuming independent attempts",
+  "Dean and Barroso 2013",
+  5,
+);
+const averagedCycle = approximation("Circuit breaker averaged over its open-close cycle", "Smith 1955", 8);
+const overtakeFree = exact("Independent sojourn times along an overtake-free path", "Burke 1956; Reich 1957");
 
 /**
  * Determines the accuracy of a journey's latency distribution. It's exact if the journey queues at one exactly solved
@@ -105,7 +62,7 @@ export class JourneyAccuracy {
 
   forJourney(journey: number): Accuracy {
     const features = this.featuresByJourney[journey];
-    if (features === undefined) return exact;
+    if (features === undefined) return overtakeFree;
     const causes: Accuracy[] = [];
     for (const station of features.stations.keys()) {
       const result = this.stations[station];
@@ -125,7 +82,9 @@ export class JourneyAccuracy {
     const [first, ...rest] = causes;
     if (first === undefined) {
       const [only] = features.stations.keys();
-      return features.stations.size === 1 && only !== undefined ? (this.stations[only]?.accuracy ?? exact) : exact;
+      return features.stations.size === 1 && only !== undefined
+        ? (this.stations[only]?.accuracy ?? overtakeFree)
+        : overtakeFree;
     }
     return rest.reduce((worst, next) => (errorOf(next) > errorOf(worst) ? next : worst), first);
   }
@@ -139,7 +98,7 @@ export class JourneyAccuracy {
     }
     const hasRepeatVisits =
       features.hasRepeatVisits || [...others].some((other) => this.featuresByJourney[other]?.hasRepeatVisits === true);
-    if (related.size <= 1 && !hasRepeatVisits) return exact;
+    if (related.size <= 1 && !hasRepeatVisits) return overtakeFree;
     if ([...related].some((station) => this.prepared.closedWaits.has(station))) return closedNetwork;
     if (![...related].every((station) => isMarkovian(this.prepared, station))) {
       const isNearDeterministic = (station: number): boolean =>
@@ -150,7 +109,7 @@ export class JourneyAccuracy {
       const station = this.prepared.model.stations[index];
       return station !== undefined && station.servers === 1 && (station.queues === 1 || station.dispatch === "random");
     });
-    return others.size === 0 && allSingleServer && !hasRepeatVisits ? exact : jackson;
+    return others.size === 0 && allSingleServer && !hasRepeatVisits ? overtakeFree : jackson;
   }
 }
 
@@ -192,7 +151,7 @@ function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: n
         addTo(stations, step.station, 1);
         addTo(visitRates, step.station, Math.min(visits, flows.traffic.arrivalsByStep.get(step) ?? 0));
       }
-      if (step.op === "parallel" && step.branches.length > 1) {
+      if (isFork(step)) {
         if (step.needed === null || step.needed >= step.branches.length) joins = true;
         else quorums = true;
       }

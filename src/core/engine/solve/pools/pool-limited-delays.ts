@@ -8,7 +8,7 @@ import {
 } from "#src/core/engine/layered/flow-equivalent-server.ts";
 import { type LayeredStation, totalServers } from "#src/core/engine/layered/layered-station.ts";
 import type { OpenPoolSolution } from "#src/core/engine/layered/open-pool.ts";
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { fitWaitDistribution, type WaitMoments } from "#src/core/engine/queueing/wait-distribution.ts";
@@ -16,12 +16,11 @@ import { mixWeighted } from "../outcome.ts";
 import type { StationState } from "../station-types.ts";
 
 /** `typicalErrorPercent` was measured on random designs. See `tests/slow/blocking-workers.test.ts`. */
-export const layeredAccuracy: Accuracy = {
-  kind: "approximation",
-  model: "Layered queueing network with flow-equivalent servers",
-  source: "Avi-Itzhak and Heyman 1973; Chandy, Herzog, and Woo 1975",
-  typicalErrorPercent: 4,
-};
+export const layeredAccuracy = approximation(
+  "Layered queueing network with flow-equivalent servers",
+  "Avi-Itzhak and Heyman 1973; Chandy, Herzog, and Woo 1975",
+  4,
+);
 
 /**
  * The error is larger if service times aren't exponential or requests reuse a resource, because only means and

@@ -1,6 +1,6 @@
 import { constantDistribution, exponentialDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { mixture } from "#src/core/engine/latency/mixture.ts";
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { MAX_TOKENS, solveLimitedConcurrency } from "#src/core/engine/queueing/limited-concurrency.ts";
@@ -123,9 +123,8 @@ export function solvePoolWithQueue(
   };
 }
 
-const flowEquivalence: Accuracy = {
-  kind: "approximation",
-  model: "Concurrency limit modeled with a flow-equivalent server",
-  source: "Chandy, Herzog, and Woo 1975",
-  typicalErrorPercent: 5,
-};
+const flowEquivalence = approximation(
+  "Concurrency limit modeled with a flow-equivalent server",
+  "Chandy, Herzog, and Woo 1975",
+  5,
+);

@@ -1,4 +1,4 @@
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { sum, unique } from "#src/core/util/collections.ts";
@@ -144,29 +144,16 @@ function membersAt(
 function visitsSequentially(context: FlowContext, home: number, station: number): boolean {
   const { model, unthrottled } = context;
   const maxVisits = visitCounter(model, station, true);
-  let isSequential = true;
-  for (const program of programsIn(context, bodiesOf(context, home))) {
-    forEachStep(program, (step) => {
-      if (step.op !== "parallel" || step.branches.length < 2) return;
-      const isQuorum = (step.needed ?? step.branches.length) < step.branches.length;
-      if (maxVisits(step) > (isQuorum ? 0 : 1)) isSequential = false;
-    });
-  }
+  const visitsConcurrently = (step: Program): boolean =>
+    isFork(step) && maxVisits(step) > ((step.needed ?? step.branches.length) < step.branches.length ? 0 : 1);
+  for (const program of programsIn(context, bodiesOf(context, home)))
+    if (someStep(program, visitsConcurrently)) return false;
   // The model assumes the resource's mean service time for every call, so their total must fit in the time that the
   // pool blocks.
   const visits = meanOverBodies(context, home, unthrottled, visitCounter(model, station, false));
   const stationMs = (visits * workAt(context, station)) / (unthrottled.arrivals[station] ?? 0);
-  return (
-    isSequential &&
-    stationMs <=
-      (1 + 1e-9) *
-        meanOverBodies(
-          context,
-          home,
-          unthrottled,
-          meanTimeEstimator(model, () => 0),
-        )
-  );
+  const unloadedMs = meanTimeEstimator(model, () => 0);
+  return stationMs <= (1 + 1e-9) * meanOverBodies(context, home, unthrottled, unloadedMs);
 }
 
 function describeSharedStation(
@@ -185,13 +172,8 @@ function describeSharedStation(
     .filter((pool) => parentPoolsIn(pool).length > 0)
     .flatMap((pool) => stepsBetween(context, pool.station, new Set([station]))?.calls ?? [])
     .flatMap((call) => [model.calls[call]?.timeoutMs, model.calls[call]?.hedgeAfterMs]);
-  const routines = model.routines.flatMap(({ program }, routine) => {
-    let visitsStation = false;
-    forEachStep(program, (step) => {
-      if ((step.op === "work" || step.op === "hold") && step.station === station) visitsStation = true;
-    });
-    return visitsStation ? [routine] : [];
-  });
+  const isVisit = (step: Program): boolean => (step.op === "work" || step.op === "hold") && step.station === station;
+  const routines = model.routines.flatMap(({ program }, routine) => (someStep(program, isVisit) ? [routine] : []));
   return {
     callers: parentPools.map((pool) => ({ pool, size: sizeOf(context, pool), visits, timeMs })),
     timeoutMs: Math.min(...limits.map((ms) => ms ?? Number.POSITIVE_INFINITY)),

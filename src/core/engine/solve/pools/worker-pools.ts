@@ -1,4 +1,4 @@
-import { callsOf, childSteps, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, childSteps, forEachStep, isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
 import { MAX_SHARING_POOL_SIZE } from "#src/core/engine/layered/shared-flow-equivalent.ts";
 import type { Program, Station } from "#src/core/engine/model/analysis-model.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -144,9 +144,9 @@ export function buildWorkerPool(
   }
   if (members.length > MAX_MEMBERS) return null;
   const reevaluation = stepsBetween(context, root, new Set(stationsIn({ members, uncontended })));
-  return reevaluation === null
-    ? null
-    : { station: root, members, uncontended, shared: [], hasForks: hasParallelCalls(context, bodies), ...reevaluation };
+  if (reevaluation === null) return null;
+  const hasForks = [...programsIn(context, bodies)].some((program) => someStep(program, isFork));
+  return { station: root, members, uncontended, shared: [], hasForks, ...reevaluation };
 }
 
 function maxPathLength(paths: readonly BlockingPath[]): number {
@@ -237,14 +237,4 @@ export function programsIn({ model }: PoolContext, bodies: readonly Program[]): 
     });
   }
   return programs;
-}
-
-function hasParallelCalls(context: PoolContext, bodies: readonly Program[]): boolean {
-  let found = false;
-  for (const program of programsIn(context, bodies)) {
-    forEachStep(program, (step) => {
-      if (step.op === "parallel" && step.branches.length > 1) found = true;
-    });
-  }
-  return found;
 }
