@@ -108,9 +108,9 @@ function timeUnitViolations(model: AnalysisModel, before: Solution): readonly st
 function idleViolations(model: AnalysisModel, load: number): readonly string[] {
   return solve(model, load).stations.flatMap((station, index) => {
     const { servers = 1, queues = 1, node = -1, dispatch, batch } = model.stations[index] ?? {};
-    // At near-zero load, the probability of queueing is about the load itself. The exceptions are batches, which wait
-    // to fill, and batch arrivals, which queue behind each other at any load.
-    const isAlone = dispatch !== "hash" && batch === undefined && !station.accuracy.model.includes("batch arrivals");
+    // At near-zero load, the probability of queueing is about the load itself. The exception is a batch, which waits
+    // to fill.
+    const isAlone = dispatch !== "hash" && batch === undefined;
     const isFree = station.offeredUtilization * servers * queues < 1e-6 && isAlone;
     return unless(
       !isFree || (station.meanWaitMs ?? 0) <= 1e-4 * station.meanServiceMs + negligibleWait,

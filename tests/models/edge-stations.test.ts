@@ -49,7 +49,8 @@ describe("connections", () => {
     const { connections } = reportOf(text).edge("s-a");
     expect(connections?.size).toBe(10);
     expect(connections?.utilization).toBeCloseTo(0.5, 9);
-    expect(connections?.waitMs.mean).toBeCloseTo(0.030653 * 25, 4);
+    // Cosmetatos 1975 gives a wait of 0.030488 service times for M/D/5.
+    expect(connections?.waitMs.mean).toBeCloseTo(0.030488 * 25, 4);
   });
 
   it("a pool as large as the callee's server count adds no latency, and the callee stays the bottleneck", () => {

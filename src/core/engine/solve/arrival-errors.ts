@@ -48,7 +48,8 @@ export function groupedTrafficErrors(
     const { servers: allServers, utilization, saturated } = required(results[index], "station");
     if (saturated || utilization === 0 || utilization === 1 || batch !== undefined) continue;
     const servers = dispatch === "random" || dispatch === "hash" ? serversPerQueue : allServers;
-    const others = (othersAtStation * servers) / allServers;
+    // Requests with the same key hash to the same queue.
+    const others = dispatch === "random" ? (othersAtStation * servers) / allServers : othersAtStation;
     // In service times (Sakasegawa 1977). Groups queue like single requests at a proportionally smaller pool.
     const waitAt = (pool: number): number => utilization ** (Math.sqrt(2 * pool + 2) - 1) / pool / (1 - utilization);
     const behindOwnGroup = Math.max(0, others + 1 - servers) / (2 * servers);
