@@ -57,12 +57,6 @@ const simulation = "simulation of 800,000 requests (±1%; ±2% at 90% load)";
 /** Compares the multi-queue models with simulations, for both fixed request rates and fixed user counts. */
 export function measureNetworkAccuracy(): readonly AccuracyRow[] {
   const jackson = { exactness: "exact", against: simulation, breaksWhere: "" } as const;
-  const blocking = {
-    model: "Blocking I/O between stations",
-    exactness: "approximation",
-    against: simulation,
-    breaksWhere: "constant or highly variable service times above 80% utilization",
-  } as const;
   const exact = {
     model: "Closed product-form network (mean value analysis)",
     exactness: "exact",
@@ -95,7 +89,6 @@ export function measureNetworkAccuracy(): readonly AccuracyRow[] {
   return [
     row({ ...jackson, model: "M/M/c queues in series (Burke 1956)" }, ["exponential"], "meanMs", 3),
     row({ ...jackson, model: "M/M/c queues in series, assuming independent sojourn times" }, ["exponential"], "p99", 3),
-    row(blocking, ["held"], "meanMs", 12),
     row(exact, ["closed"], "completedPerSecond", 1),
     row(exact, ["closed"], "meanMs", 2),
     row(exact, ["closed"], "p99", 3),
