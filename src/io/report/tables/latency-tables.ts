@@ -69,6 +69,13 @@ export function journeyTable(
   });
 }
 
+/** No model resolves a time below 10 µs, so all three are formatted like a queueing delay. */
+const hopTimes = {
+  ...hopMetrics,
+  serviceMs: { ...hopMetrics.serviceMs, unit: "queueDelay" },
+  networkMs: { ...hopMetrics.networkMs, unit: "queueDelay" },
+} as const;
+
 /** Breaks down a journey's mean latency by component, slowest first. Times are per request, summed over all calls. */
 export function latencyTable(design: Design, { id, breakdown }: JourneyReport): Blocks {
   const hops = breakdown.map((hop) => ({
@@ -82,7 +89,7 @@ export function latencyTable(design: Design, { id, breakdown }: JourneyReport): 
       .toSorted(descending(({ totalMs, nodes }) => totalMs * nodes.length))
       .map((hop) => ({
         Component: nodeCell(design, hop.nodes),
-        ...metricCells(hopMetrics, hop, { of: "hop", journey: id, node: hop.node }).columns(
+        ...metricCells(hopTimes, hop, { of: "hop", journey: id, node: hop.node }).columns(
           "visits",
           "serviceMs",
           "waitMs",
