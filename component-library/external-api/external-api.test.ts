@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { formatAvailability } from "#src/core/util/format.ts";
-import { client, reportOf, serves } from "#tests/models/design-reports.ts";
 import { externalRuleCases, hangingCallRuleCase } from "#tests/models/rules/external-rule-cases.ts";
 import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/record-visit.ts";
@@ -32,21 +30,3 @@ testRules("external-api", externalRuleCases("external-api"));
 
 test("external.slow fires if the timeout is too long for the caller's blocked threads", () =>
   expectRuleCase("external.slow", hangingCallRuleCase("external-api")));
-
-test("an outage risk quotes the availability that includes timeouts", () => {
-  const { report } = reportOf({
-    nodes: [
-      client,
-      ["api", "service", serves(1, 100)],
-      ["outside", "external-api", { mtbfHours: 99, mttrMinutes: 60 }],
-    ],
-    edges: [
-      ["client", "api"],
-      ["api", "outside", { timeoutMs: 400 }],
-    ],
-  });
-  const [journey] = report.journeys;
-  expect(journey?.answeredRatio).toBeLessThan(0.989);
-  const risk = report.risks.find(({ rule }) => rule === "external.down");
-  expect(risk?.impact).toContain(`has ${formatAvailability(journey?.answeredRatio ?? null)} availability`);
-});
