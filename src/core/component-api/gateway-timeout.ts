@@ -1,5 +1,5 @@
 import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { failsConstantly } from "./rules/failure-impact.ts";
 import type { FailureRule } from "./rules/failure-rule.ts";
@@ -32,9 +32,8 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
     if (!isAffected) return null;
     const calls = node.callees
       .filter(({ timeoutMs }) => timeoutMs === limitMs)
-      .map((call) => ({ call, ratio: call.fractionSlowerThan(limitMs) }))
-      .sort((first, second) => second.ratio - first.ratio);
-    const [worst] = calls;
+      .map((call) => ({ call, ratio: call.fractionSlowerThan(limitMs) }));
+    const worst = maxBy(calls, ({ ratio }) => ratio);
     if (worst === undefined || worst.ratio <= maxTimeoutRatio) return null;
     const timeoutsPerSecond = sumBy(calls, ({ call, ratio }) => ratio * call.callsPerSecond);
     return {

@@ -138,3 +138,8 @@ export function findTightestSlo(slos: readonly LatencySlo[], latencyAfter: (slo:
 
 /** Whether the user runs the node, so that its availability comes from failures and repairs. */
 export const isSelfHosted = ({ metrics }: NodeFacts): boolean => metrics.availabilityFrom === "failures-and-repairs";
+
+/** Returns the design's total request rate, or the rate of these fractions of each journey's requests. */
+export function requestRateOf({ journeys }: DesignFacts, fractions?: ReadonlyMap<string, number>): number {
+  return sumBy(journeys, ({ id, offeredPerSecond }) => offeredPerSecond * (fractions ? (fractions.get(id) ?? 0) : 1));
+}

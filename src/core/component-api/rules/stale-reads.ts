@@ -2,24 +2,15 @@ import type { ReadReport } from "#src/core/results/data-report.ts";
 import { sum, unique } from "#src/core/util/collections.ts";
 import type { DesignFacts } from "./rule-facts.ts";
 
-/** Stale reads that a set of nodes causes for journeys that require more than eventual consistency. */
-interface StaleReads {
-  readonly names: readonly string[];
-  /** Fraction of stale reads by journey ID, if computed. */
-  readonly journeys: ReadonlyMap<string, number>;
-  /** Null if the rate isn't computed for any of the nodes that cause stale reads. */
-  readonly staleReadsPerSecond: number | null;
-  readonly staleAfterTenMs: number | null;
-  /** Maximum age of the stale data, or null if it's unbounded. */
-  readonly oldestMs: number | null;
-}
-
-/** Returns null if these nodes violate no journey's consistency requirement. */
+/**
+ * Returns the stale reads that these nodes cause for journeys that require more than eventual consistency, or null if
+ * there are none. A rate is null if it isn't computed, and `oldestMs` is null if it's unbounded.
+ */
 export function findStaleReads(
   design: DesignFacts,
   through: ReadReport["sources"][number]["through"],
   ids: ReadonlySet<string>,
-): StaleReads | null {
+) {
   const found = design.journeys
     .filter(({ keepsConsistency, offeredPerSecond }) => !keepsConsistency && offeredPerSecond > 0)
     .flatMap((journey) =>

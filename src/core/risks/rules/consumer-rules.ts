@@ -16,7 +16,7 @@ import { skipProxies } from "../evaluation/proxied-calls.ts";
 import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
-import { writingJourneysOf } from "./ownership-rules.ts";
+import { isWriteCall } from "./ownership-rules.ts";
 
 /** A queue that gets fewer messages per second takes hours to fill a broker's memory. */
 const minFillRate = 200;
@@ -77,7 +77,7 @@ export const repeatedSideEffect = hazardRule({
     // Payments have their own rule.
     if ([delivery, ...callees].some((call) => call && (isSafe(call) || call.to.kind === "payment-provider")))
       return null;
-    const calls = callees.filter((call) => hasSideEffect(call) && writingJourneysOf(context, call).length > 0);
+    const calls = callees.filter((call) => hasSideEffect(call) && isWriteCall(context, call));
     const retried = calls.find(({ to, retries, timeoutMs }) => to.kind === "external-api" && retries > 0 && timeoutMs);
     const movesMoney = retried?.to.readsPerSecond === 0 && hasTrait(retried.to.definition, "confirmedWrites");
     // A job's one call to a third party delivers its result. Several calls, or one before a publish, are lookups.
@@ -116,7 +116,7 @@ export const retriedWrite = hazardRule({
   id: "structure.retried-write",
   source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: idempotent receiver.",
   check(node, context) {
-    const canRepeat = (call: CallFacts): boolean => !isSafe(call) && writingJourneysOf(context, call).length > 0;
+    const canRepeat = (call: CallFacts): boolean => !isSafe(call) && isWriteCall(context, call);
     const next = ({ to }: CallFacts): readonly CallFacts[] =>
       ["router", "server"].includes(to.role) && !to.callees.some(isSafe) ? to.callees.filter(canRepeat) : [];
     if (!node.definition.guessed || !["router", "server"].includes(node.role)) return null;

@@ -3,7 +3,7 @@ import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, edgeFix, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { descending, maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
@@ -98,7 +98,7 @@ export const sharedDisk = nodeRule({
   check({ id, name, callers, metrics }) {
     const calls = callers
       .filter(({ from, callsPerSecond }) => from.role === "store" && callsPerSecond > 0)
-      .sort((first, second) => second.callsPerSecond - first.callsPerSecond);
+      .sort(descending((call) => call.callsPerSecond));
     const [busiest] = calls;
     const other = calls.find(({ from }) => from.kind !== busiest?.from.kind);
     if (busiest === undefined || other === undefined || metrics.capacityPerSecond === null) return null;

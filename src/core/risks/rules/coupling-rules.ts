@@ -9,7 +9,7 @@ import { skipProxies } from "../evaluation/proxied-calls.ts";
 import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
-import { writingJourneysOf } from "./ownership-rules.ts";
+import { isWriteCall } from "./ownership-rules.ts";
 
 const runsCode = ({ kind }: NodeFacts): boolean => applicationServers.has(kind) || kind === "serverless-function";
 const namesOf = (calls: readonly CallFacts[]): string =>
@@ -44,7 +44,7 @@ export const partialWrite = hazardRule({
   check(node, context) {
     if (!runsCode(node) || node.callees.length < 2 || !requestPathOf(context.design).has(node)) return null;
     const isProvider = ({ to }: CallFacts): boolean => to.kind === "payment-provider";
-    const isWrite = (call: CallFacts): boolean => writingJourneysOf(context, call).length > 0;
+    const isWrite = (call: CallFacts): boolean => isWriteCall(context, call);
     const writes = node.callees.filter((call) => isRequiredCall(call) && isWrite(call));
     const charge = writes.find(
       (call) => isProvider(call) || call.to.callees.some((next) => isProvider(next) && isRequiredCall(next)),

@@ -1,3 +1,4 @@
+import { requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 
 export const coordinatorKinds: ReadonlySet<string> = new Set([
@@ -30,10 +31,7 @@ export function dependentTraffic(design: DesignFacts, components: ReadonlySet<No
         journeys.set(journey.id, Math.min(1, (journeys.get(journey.id) ?? 0) + share));
     } else for (const call of node.callees) if (isRequiredCall(call)) reached.add(call.to);
   }
-  let [perSecond, total] = [0, 0];
-  for (const { id, offeredPerSecond } of design.journeys) {
-    perSecond += offeredPerSecond * (journeys.get(id) ?? 0);
-    total += offeredPerSecond;
-  }
+  const perSecond = requestRateOf(design, journeys);
+  const total = requestRateOf(design);
   return { journeys, perSecond, share: total === 0 ? 0 : perSecond / total };
 }

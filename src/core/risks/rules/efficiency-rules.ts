@@ -1,6 +1,6 @@
 import { isPooler, pooledCallsTo, poolsIn, resizePools } from "#src/core/component-api/rules/connection-pools.ts";
 import { fails, failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
+import { instancesOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
@@ -167,7 +167,7 @@ export const poolSize: StructuralRule = {
       .flatMap((node) => {
         const pools = pooledCallsTo(node);
         const connections = sumBy(pools, (call) => call.connections?.size ?? 0);
-        const cores = (numericSetting(node, "concurrency") ?? 1) * instancesOf(node);
+        const cores = totalConcurrencyOf(node);
         const useful = cores * 2 + 1;
         if (connections <= maxPoolFactor * useful) return [];
         const edit = scalePools(node, useful / connections);

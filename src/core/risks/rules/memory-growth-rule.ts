@@ -3,67 +3,59 @@ import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { assumedRecordBytes, dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { defaultRequirements, hasWorkingSetInputs } from "#src/core/design/requirements.ts";
 import { daysUntilStored, type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { formatBytes, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { nodeRule } from "../evaluation/structural-rule.ts";
 import { cacheOnlyWritesPerSecond } from "./ephemeral-data-rule.ts";
 import { memoryFix } from "./memory-fixes.ts";
 
 /** Within the planning horizon, a database's working set or the data that only a cache stores exceeds its memory. */
-export const memoryGrowthRule: StructuralRule = {
+export const memoryGrowthRule = nodeRule({
   id: "structure.data-outgrows-memory",
   source: "Denning 1968, The Working Set Model for Program Behavior (CACM).",
-  check({ design, resolved }) {
-    const reported = new Set<string>();
-    return design.nodes.flatMap((node): readonly StructuralFinding[] => {
-      const use = node.kind === "cache" ? cacheMemoryUse(node, design) : storeMemoryUse(node, design);
-      if (use === null || reported.has(ownerId(node.id))) return [];
-      const { growth, memoryBytes, residentShare, assumption, outcome } = use;
-      const horizonDays = 365 * (design.requirements.planningYears ?? defaultRequirements.planningYears);
-      const daysToFull = residentShare === 0 ? null : daysUntilStored(growth, memoryBytes / residentShare);
-      if (daysToFull === null || daysToFull > horizonDays) return [];
-      reported.add(ownerId(node.id));
-      const { id, name } = node;
-      const neededBytes = residentShare * Math.max(growth.storedBytes, storedAfter(growth, horizonDays));
-      const setBytes = numericSetting(node, "memoryBytes") ?? memoryBytes;
-      const store = resolved.nodeById.get(id);
-      // Leave 20% free at the horizon.
-      const fix = store && memoryFix(store, name, (setBytes * neededBytes) / memoryBytes / 0.8);
-      const data = residentShare === 1 ? "Its data" : `Its working set (${formatPercent(residentShare)} of the data)`;
-      const size = `${formatBytes(memoryBytes)} of memory`;
-      // Writes may be updates. A record size shows that the user means to model growth.
-      const isAssumed = daysToFull > 0 && assumption !== "" && !node.isSet("objectBytes");
-      const isHotDataAssumed = node.definition.guessed && residentShare < 1 && !design.requirements.hotDataShare;
-      const growthPerDayBytes = growth.bytesPerDay * residentShare;
-      return [
-        {
-          nodes: [id],
-          // Assumes one outage, which lasts until an operator adds memory.
-          budgetImpact: fails((minutesToShedLoad * 365) / Math.max(365, horizonDays)),
-          ...((isAssumed || isHotDataAssumed) && { maxSeverity: "low" }),
-          title: `${name} outgrows its memory${isAssumed ? " if every write adds data" : ""}`,
-          evidence: {
-            daysToFull,
-            memoryBytes,
-            growthPerDayBytes,
-            ...(Number.isFinite(neededBytes) && { memoryNeededBytes: neededBytes }),
-          },
-          impact: `${data} ${daysToFull === 0 ? `already exceeds ${size}` : `grows by ${formatBytes(growthPerDayBytes)} per day and fills ${size} in ${formatRoughDuration(daysToFull * 86_400)}`}. ${outcome}${assumption}`,
-          detection: `Memory use in ${name} above 80%, evictions, or rising disk reads.`,
-          response: "Add memory, or delete old data. Adding a shard under load is slow, because it must copy data.",
-          prevention:
-            node.kind === "cache"
-              ? "Set a TTL, store the data in a database, or add memory."
-              : "Add memory or shards in advance, or set a retention period.",
-          ...(fix && { fix }),
-        },
-      ];
-    });
+  check(node, { design, resolved }) {
+    const use = node.kind === "cache" ? cacheMemoryUse(node, design) : storeMemoryUse(node, design);
+    if (use === null) return null;
+    const { growth, memoryBytes, residentShare, assumption, outcome } = use;
+    const horizonDays = 365 * (design.requirements.planningYears ?? defaultRequirements.planningYears);
+    const daysToFull = residentShare === 0 ? null : daysUntilStored(growth, memoryBytes / residentShare);
+    if (daysToFull === null || daysToFull > horizonDays) return null;
+    const { id, name } = node;
+    const neededBytes = residentShare * Math.max(growth.storedBytes, storedAfter(growth, horizonDays));
+    const setBytes = numericSetting(node, "memoryBytes") ?? memoryBytes;
+    const store = resolved.nodeById.get(id);
+    // Leave 20% free at the horizon.
+    const fix = store && memoryFix(store, name, (setBytes * neededBytes) / memoryBytes / 0.8);
+    const data = residentShare === 1 ? "Its data" : `Its working set (${formatPercent(residentShare)} of the data)`;
+    const size = `${formatBytes(memoryBytes)} of memory`;
+    // Writes may be updates. A record size shows that the user means to model growth.
+    const isAssumed = daysToFull > 0 && assumption !== "" && !node.isSet("objectBytes");
+    const isHotDataAssumed = node.definition.guessed && residentShare < 1 && !design.requirements.hotDataShare;
+    const growthPerDayBytes = growth.bytesPerDay * residentShare;
+    return {
+      // Assumes one outage, which lasts until an operator adds memory.
+      budgetImpact: fails((minutesToShedLoad * 365) / Math.max(365, horizonDays)),
+      ...((isAssumed || isHotDataAssumed) && { maxSeverity: "low" }),
+      title: `${name} outgrows its memory${isAssumed ? " if every write adds data" : ""}`,
+      evidence: {
+        daysToFull,
+        memoryBytes,
+        growthPerDayBytes,
+        ...(Number.isFinite(neededBytes) && { memoryNeededBytes: neededBytes }),
+      },
+      impact: `${data} ${daysToFull === 0 ? `already exceeds ${size}` : `grows by ${formatBytes(growthPerDayBytes)} per day and fills ${size} in ${formatRoughDuration(daysToFull * 86_400)}`}. ${outcome}${assumption}`,
+      detection: `Memory use in ${name} above 80%, evictions, or rising disk reads.`,
+      response: "Add memory, or delete old data. Adding a shard under load is slow, because it must copy data.",
+      prevention:
+        node.kind === "cache"
+          ? "Set a TTL, store the data in a database, or add memory."
+          : "Add memory or shards in advance, or set a retention period.",
+      ...(fix && { fix }),
+    };
   },
-};
+});
 
 /** Sizes are totals across all instances, including replicas. */
 interface MemoryUse {

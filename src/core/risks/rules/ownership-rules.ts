@@ -26,7 +26,7 @@ const databaseKinds: ReadonlySet<string> = new Set([
 const derivedDataKinds: ReadonlySet<string> = new Set(["search-index", "queue", "stream", "pub-sub"]);
 
 /** Returns the indexes of the journeys that write through this call. Fallback calls don't count. */
-export function writingJourneysOf(
+function writingJourneysOf(
   { analysis: { compiled }, design }: StructureContext,
   { id, from, to, condition }: CallFacts,
 ): readonly number[] {
@@ -44,6 +44,9 @@ export function writingJourneysOf(
     return routine?.operation === "write" && reaches(routine.journey) ? [routine.journey] : [];
   });
 }
+
+export const isWriteCall = (context: StructureContext, call: CallFacts): boolean =>
+  writingJourneysOf(context, call).length > 0;
 
 /** Returns a key shared by copies of one service, which get the same journeys through the same group of copies. */
 function serviceKeyOf(node: NodeFacts): string {
@@ -68,10 +71,7 @@ export const sharedDatabase = nodeRule({
   appliesTo: ({ kind }) => databaseKinds.has(kind),
   check(node, context) {
     const calls = clientCallsOf(node).filter(
-      (call) =>
-        applicationServers.has(call.from.kind) &&
-        call.callsPerSecond > 0 &&
-        writingJourneysOf(context, call).length > 0,
+      (call) => applicationServers.has(call.from.kind) && call.callsPerSecond > 0 && isWriteCall(context, call),
     );
     const services = [...new Map(calls.map(({ from }) => [serviceKeyOf(from), from])).values()];
     if (services.length < 2) return null;

@@ -7,7 +7,7 @@ import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
 import { hazardRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
-import { writingJourneysOf } from "./ownership-rules.ts";
+import { isWriteCall } from "./ownership-rules.ts";
 
 const source = "Kleppmann 2017, Designing Data-Intensive Applications, ch. 5: replication.";
 
@@ -86,10 +86,7 @@ export const remoteWrites = hazardRule({
       .flatMap(skipProxies)
       .find(
         (each) =>
-          each.to.role === "store" &&
-          isRequiredCall(each) &&
-          crossesRegions(each) &&
-          writingJourneysOf(context, each).length > 0,
+          each.to.role === "store" && isRequiredCall(each) && crossesRegions(each) && isWriteCall(context, each),
       );
     if (call === undefined || !requestPathOf(context.design).has(node)) return null;
     return {

@@ -13,6 +13,7 @@ import {
   isManaged,
   mayOverload,
   requestFractionsOf,
+  requestRateOf,
   upstreamNodes,
 } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
@@ -136,7 +137,7 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
   const [overloaded] = outage.overloaded;
   if (overloaded !== undefined)
     return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
-  const offered = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
+  const offered = requestRateOf(design);
   const failing = outage.journeys.map((journey) => ({
     ...required(itemById(design.journeys, journey.id), "journey"),
     ...journey,

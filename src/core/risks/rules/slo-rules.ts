@@ -41,7 +41,7 @@ function largestContributorOf({ breakdown }: JourneyReport, percentile: number) 
     const scope = fraction < 1 ? `for ${formatPercent(fraction)} of requests` : "on average";
     return latencyContributors.map(([key, what, cure]) => ({ node, ms: (ms[key] ?? 0) / fraction, scope, what, cure }));
   });
-  return contributors.sort((first, second) => second.ms - first.ms)[0];
+  return maxBy(contributors, ({ ms }) => ms);
 }
 
 const hasSetSpeed = ({ definition }: NodeFacts): boolean =>

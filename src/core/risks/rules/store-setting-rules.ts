@@ -2,6 +2,7 @@ import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import { formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { falsePositiveRatio } from "#src/core/engine/caching/bloom-filter.ts";
 import { bloomFilterHashes } from "#src/core/engine/sizing/bloom-filter.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { clientCallsOf } from "../evaluation/proxied-calls.ts";
@@ -40,7 +41,7 @@ export const dirtyReads = nodeRule({
       (visit) => visit.journey.consistency === "strong" && visit.perSecond > visit.writesPerSecond,
     );
     if (readers.length === 0) return null;
-    const readsPerSecond = readers.reduce((sum, visit) => sum + visit.perSecond - visit.writesPerSecond, 0);
+    const readsPerSecond = sumBy(readers, (visit) => visit.perSecond - visit.writesPerSecond);
     return {
       title: `${node.name} allows dirty reads`,
       evidence: { readsPerSecond },

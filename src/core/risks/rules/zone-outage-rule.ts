@@ -2,7 +2,7 @@ import { zoneFailures } from "#src/core/compile/results/availability/zone-failur
 import { threeReplicasFix } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, redundancyFix } from "#src/core/component-api/rules/fixes.ts";
-import { isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
+import { isSelfHosted, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
@@ -75,7 +75,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)
     .filter(([, settings]) => Object.keys(settings).length > 0);
   const names = formatNameList(changes.map(([id]) => nameOf(id)));
-  const fraction = failedPerSecond / sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
+  const fraction = failedPerSecond / requestRateOf(design);
   const [worst] = causes;
   const verb = stopped.includes(worst?.id ?? "") ? "takes down" : "overloads";
   const alike = causes

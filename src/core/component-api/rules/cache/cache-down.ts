@@ -1,4 +1,4 @@
-import { descending, sumBy } from "#src/core/util/collections.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
@@ -10,7 +10,14 @@ import {
   minutesToShedLoad,
 } from "../failure-impact.ts";
 import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
-import { affectedJourneys, isJustBelowCapacity, isManaged, lookupsOf, mayOverload } from "../node-queries.ts";
+import {
+  affectedJourneys,
+  isJustBelowCapacity,
+  isManaged,
+  lookupsOf,
+  mayOverload,
+  requestRateOf,
+} from "../node-queries.ts";
 import type { ChangedDesign, NodeFacts } from "../rule-facts.ts";
 
 export interface CacheReliabilitySettings {
@@ -46,10 +53,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
       affected,
     );
     const names = design.journeys.filter(({ id }) => affected.has(id)).map(({ name }) => name);
-    const failedPerSecond = sumBy(
-      design.journeys,
-      ({ id, offeredPerSecond }) => offeredPerSecond * (affected.get(id) ?? 0),
-    );
+    const failedPerSecond = requestRateOf(design, affected);
     const { units } = node.metrics;
     const hasSpare = units > 1;
     if (worst === undefined)
