@@ -192,11 +192,14 @@ describe("alternatives", () => {
     const [before, after] = [design, choose(design, guess, "every request")].map((each) =>
       each.edges.get(guess.record),
     );
-    expect(before && edgeAssumptions(before, ["condition"])[0]?.source).toBe("guessed from the diagram");
-    expect(after && edgeAssumptions(after, ["condition"])[0]?.source).toBe("set in this design");
+    expect(before && conditionSource(before)).toBe("guessed from the diagram");
+    expect(after && conditionSource(after)).toBe("set in this design");
     expect(after && edgeAppearance(design, after, () => undefined, undefined, undefined).label).toBe("every request");
   });
 });
+
+const conditionSource = (edge: Parameters<typeof edgeAssumptions>[0]) =>
+  edgeAssumptions(edge).find(({ setting }) => setting === "Condition")?.source;
 
 function optOut(design: Design): Design {
   const strip = <Item extends { guessed?: unknown }>(table: Table<Item>): Table<Item> =>

@@ -18,9 +18,6 @@ export const setInDesign = "set in this design";
 const autoSizeSource = "auto-sized for at most 70% utilization at peak load, and to survive an instance failure";
 export const guessedFromDiagram = "guessed from the diagram";
 
-/** Settings that are listed as assumptions only if they have a value. */
-const omittedIfNull = ["cpuLimit", "processes", "cores", "serviceTimeDistribution"];
-
 /**
  * Lists the settings in `names` as assumptions, each with the source of its value: the design, a preset, a guess, or
  * the default.
@@ -49,8 +46,7 @@ export function settingAssumptions(
         ? guessedFromDiagram
         : `guessed from the name${preset === null ? "" : `, ${preset.title} preset: ${formatSource(preset.source)}`}`;
   return kind.form
-    .filter(({ name }) => names.includes(name === "serviceTimeDistribution" ? "variability" : name))
-    .filter(({ name }) => !omittedIfNull.includes(name) || values[name] !== null)
+    .filter(({ name }) => names.includes(name))
     .map((field) => {
       const isDefault = node.settings === undefined || !Object.hasOwn(node.settings, field.name);
       const setting = `${node.name ?? node.id}: ${field.title.toLowerCase()}`;

@@ -33,21 +33,6 @@ export const autoscalingMetrics = {
     formula: "(2 × arrival rate − capacity of the active instances) × scale-up delay, or 0 if they handle the load",
     exactness: fluidLimit,
   },
-  doubledInstances: {
-    title: "instances if load doubles",
-    unit: "count",
-    read: ({ doubling }) => doubling.instances,
-    formula:
-      "2 × arrival rate / (capacity per instance × target utilization), rounded up, between the min and max instances",
-    exactness: autoscaler,
-  },
-  longestWaitMs: {
-    title: "max queueing delay if load doubles",
-    unit: "time",
-    read: ({ doubling }) => doubling.longestWaitMs,
-    formula: "backlog / capacity after scaling, for a request that arrives as the new instances start",
-    exactness: fluidLimit,
-  },
   drainMs: {
     title: "drain time if load doubles",
     unit: "time",

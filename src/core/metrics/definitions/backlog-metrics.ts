@@ -1,10 +1,6 @@
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
 
-export interface Backlog extends BacklogReport {
-  readonly arrivalsPerSecond: number;
-}
-
 export const backlogMetrics = {
   growthPerSecond: {
     title: "backlog growth",
@@ -26,27 +22,6 @@ export const backlogMetrics = {
     nullText: "never",
     read: ({ outageMinute }) => outageMinute.drainMs,
     formula: "backlog / (max consumer throughput − arrival rate)",
-    exactness: fluidLimit,
-  },
-  "outageMinute.longestWaitMs": {
-    title: "max delay after a 1 min consumer outage",
-    unit: "time",
-    read: ({ outageMinute }) => outageMinute.longestWaitMs,
-    formula: "backlog / max consumer throughput, excluding the outage itself",
-    exactness: fluidLimit,
-  },
-  "rebalance.backlog": {
-    title: "backlog after a rebalance",
-    unit: "rounded",
-    read: ({ rebalance }) => rebalance?.backlog ?? null,
-    formula: "arrival rate × rebalance pause",
-    exactness: fluidLimit,
-  },
-  "rebalance.drainMs": {
-    title: "drain time after a rebalance",
-    unit: "time",
-    read: ({ rebalance }) => rebalance?.drainMs ?? null,
-    formula: "arrival rate × rebalance pause / (max consumer throughput − arrival rate)",
     exactness: fluidLimit,
   },
   deadLettersPerSecond: {

@@ -41,13 +41,6 @@ export const dataStoreMetrics = {
     read: ({ oneLost }) => oneLost.downMs,
     formula: ({ oneLost }) => downtimeFormulas[oneLost.remedy],
   },
-  "oneLost.lossMs": {
-    title: "data loss window if one replica fails",
-    unit: "time",
-    read: ({ oneLost }) => oneLost.lossMs,
-    formula: "p99 lag of the most current replica, or 0 with synchronous replication",
-    exactness: byReplicationLag,
-  },
   "oneLost.lostWrites": {
     title: "acknowledged writes lost if one replica fails",
     unit: "count",

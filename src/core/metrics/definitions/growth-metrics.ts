@@ -9,30 +9,12 @@ const compoundGrowth = exact(
 );
 
 export const growthMetrics = {
-  recordsPerDay: {
-    title: "new records per day, including replicas",
-    unit: "count",
-    read: ({ recordsPerDay }) => recordsPerDay,
-    formula:
-      "records per day from the requirements × fraction of record-creating requests that write here. Each counts once, unless more writes are set to add a record. Without requirements: peak write rate / peak factor × 86,400 s.",
-  },
-  recordBytes: {
-    title: "record size",
-    unit: "bytes",
-    read: ({ recordBytes }) => recordBytes,
-    formula: "The data store's setting, then the requirements, then the payload size of incoming calls",
-  },
   bytesPerDay: {
     title: "new data per day",
     unit: "bytes",
     read: ({ bytesPerDay }) => bytesPerDay,
-    formula: "new records per day × record size",
-  },
-  storedBytes: {
-    title: "current data size",
-    unit: "bytes",
-    read: ({ storedBytes }) => storedBytes,
-    formula: "configured size × replication factor, or 0 if no size is set",
+    formula:
+      "new records per day × record size, including replicas. Records come from the requirements, or else from the mean write rate. The size is the data store's setting, then the requirements, then the payload size of incoming calls.",
   },
   bytesAtHorizon: {
     title: "data size at the planning horizon",
@@ -101,24 +83,6 @@ export const volumeMetrics = {
     unit: "bandwidth",
     read: ({ ingestBitsPerSecond }) => ingestBitsPerSecond,
     formula: "new records per day / 86,400 s × record size × 8 bits",
-  },
-  writesPerSecond: {
-    title: "new records per second",
-    unit: "rate",
-    read: ({ writesPerSecond }) => writesPerSecond,
-    formula: "new records per day / 86,400 s",
-  },
-  copies: {
-    title: "replication factor",
-    unit: "number",
-    read: ({ copies }) => copies,
-    formula: "Set in the requirements, or 1 by default",
-  },
-  bytesAfterYear: {
-    title: "storage after one year",
-    unit: "bytes",
-    read: ({ bytesAfterYear }) => bytesAfterYear,
-    formula: "new data per day × min(retention, 365 days) × replication factor",
   },
   bytesKept: {
     title: ({ retentionDays }) => (retentionDays === null ? "storage after one year" : "total storage"),

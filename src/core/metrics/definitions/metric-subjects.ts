@@ -1,6 +1,6 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { replicationEdge } from "#src/core/compile/resolve/replica-sets.ts";
-import { edgeSettingFields, edgeSettingsOf, settingsByJourney } from "#src/core/design/edge-settings.ts";
+import { settingsByJourney } from "#src/core/design/edge-settings.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
@@ -45,10 +45,7 @@ export function edgeSubject({ design, report }: ExplanationContext, { id }: ById
   const edge = isDerivedId(id) ? replicationEdge(ownerId(id)) : design.edges.get(id);
   if (edge === undefined) return null;
   const overridden = itemById(report.edges, id)?.followsRoutes ? settingsByJourney : [];
-  const names = edgeSettingFields
-    .map(({ name }) => name)
-    .filter((name) => edgeSettingsOf(edge)[name] !== undefined && !overridden.includes(name));
-  return { name: connectionName(design, edge), assumptions: edgeAssumptions(edge, names) };
+  return { name: connectionName(design, edge), assumptions: edgeAssumptions(edge, overridden) };
 }
 
 export function journeySubject({ design, report }: ExplanationContext, { id }: ById): Subject | null {

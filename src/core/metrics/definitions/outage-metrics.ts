@@ -24,15 +24,6 @@ export function outageExactness({ downtimeRangeMinutesPerYear }: OutageReport): 
   return downtimeRangeMinutesPerYear === null ? byDecisionDiagram : byBounds;
 }
 
-const rangeEnd = (title: string, end: 0 | 1): MetricDefinition<Outages> => ({
-  title,
-  unit: "minutes",
-  read: ({ downtimeRangeMinutesPerYear: range }) => range?.[end] ?? null,
-  formula:
-    "A bound that treats each combination of failures as fully dependent or fully independent, because the design is too large to solve exactly",
-  exactness: byBounds,
-});
-
 export const outageMetrics = {
   availability: {
     title: "availability (outages only)",
@@ -61,8 +52,6 @@ export const outageMetrics = {
     formula: "the probability that an outage fails any requests × 365.25 days",
     exactness: outageExactness,
   },
-  "downtimeRange.least": rangeEnd("min downtime per year", 0),
-  "downtimeRange.most": rangeEnd("max downtime per year", 1),
   outagesPerYear: {
     title: "outages per year",
     unit: "number",
@@ -78,14 +67,6 @@ export const outageMetrics = {
     digits: 2,
     read: ({ meanOutageMinutes }) => meanOutageMinutes,
     formula: "time with any impact per year / outages per year",
-    exactness: outageExactness,
-  },
-  cutSetCount: {
-    title: "minimal cut sets",
-    unit: "count",
-    read: ({ cutSetCount }) => cutSetCount,
-    formula:
-      "The minimal sets of components whose combined failure causes an outage, from the decision diagram of minimal solutions",
     exactness: outageExactness,
   },
 } satisfies MetricDefinitions<Outages>;
@@ -108,8 +89,6 @@ export const designOutageMetrics = {
       "The probability that no outage fails any request, from a binary decision diagram of components and their locations",
   },
   downtimeMinutesPerYear: outageMetrics.impactMinutesPerYear,
-  "downtimeRange.least": rangeEnd("min time with any impact per year", 0),
-  "downtimeRange.most": rangeEnd("max time with any impact per year", 1),
   requestAvailability: requestAvailabilityMetric,
 };
 

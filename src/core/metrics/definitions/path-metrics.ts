@@ -9,15 +9,12 @@ type Path = JourneyReport["paths"][number];
 export const percentileFormula =
   "A percentile of the combined latency distribution: sequential calls add up, parallel calls count the slowest, and branches count by their probability";
 
-const latencyMetric = (title: string, percentile: keyof Path["latencyMs"]): MetricDefinition<Path> => ({
-  title: `${title} path latency`,
-  shortTitle: percentile === "mean" ? "Mean" : title,
+const latencyMetric = (percentile: keyof Path["latencyMs"]): MetricDefinition<Path> => ({
+  title: `${percentile} path latency`,
+  shortTitle: percentile,
   unit: "time",
   read: ({ latencyMs }) => latencyMs[percentile],
-  formula:
-    percentile === "mean"
-      ? "The sum over the path's components of queueing delay + service time + network time"
-      : percentileFormula,
+  formula: percentileFormula,
 });
 
 export const pathMetrics = {
@@ -29,12 +26,8 @@ export const pathMetrics = {
     formula: "The product of the path's branch probabilities: cache hits and misses, conditions, routes, and failures",
     exactness: exact("Probabilities along the path", "Product of branch probabilities"),
   },
-  mean: latencyMetric("mean", "mean"),
-  p50: latencyMetric("p50", "p50"),
-  p90: latencyMetric("p90", "p90"),
-  p95: latencyMetric("p95", "p95"),
-  p99: latencyMetric("p99", "p99"),
-  p999: latencyMetric("p99.9", "p999"),
+  p50: latencyMetric("p50"),
+  p99: latencyMetric("p99"),
 } satisfies MetricDefinitions<Path>;
 
 type LatencyContribution = JourneyReport["breakdown"][number];

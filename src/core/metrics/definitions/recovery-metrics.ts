@@ -1,6 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
-import { approximate, exact, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
+import { approximate, exact, type MetricDefinitions } from "./metric-definition.ts";
 
 const typicalRange = approximate(
   "Typical range for the strategy",
@@ -15,27 +15,23 @@ const dataLossExactness: Record<NonNullable<RecoveryReport["lossFrom"]>, Accurac
   backups: exact("Max interval between backups or log archives", "Data store settings"),
 };
 
-type RecoveryQuantity = "downMs" | "lossMs";
-
-const boundTitles = {
-  downMs: { least: "best-case recovery time", most: "worst-case recovery time" },
-  lossMs: { least: "best-case data loss", most: "worst-case data loss" },
-} as const;
-
-const boundMetric = (quantity: RecoveryQuantity, side: "least" | "most"): MetricDefinition<RecoveryReport> => ({
-  title: boundTitles[quantity][side],
-  unit: "time",
-  read: (recovery) => recovery[quantity]?.[side] ?? null,
-  formula: "Based on the recovery strategy and any replicas or backups in the design",
-  exactness: ({ lossFrom }) =>
-    quantity === "lossMs" && lossFrom !== null ? dataLossExactness[lossFrom] : typicalRange,
-});
+const formula = "Based on the recovery strategy and any replicas or backups in the design";
 
 export const recoveryMetrics = {
-  "downMs.least": boundMetric("downMs", "least"),
-  "downMs.most": boundMetric("downMs", "most"),
-  "lossMs.least": boundMetric("lossMs", "least"),
-  "lossMs.most": boundMetric("lossMs", "most"),
+  "downMs.most": {
+    title: "worst-case recovery time",
+    unit: "time",
+    read: ({ downMs }) => downMs?.most ?? null,
+    formula,
+    exactness: typicalRange,
+  },
+  "lossMs.most": {
+    title: "worst-case data loss",
+    unit: "time",
+    read: ({ lossMs }) => lossMs?.most ?? null,
+    formula,
+    exactness: ({ lossFrom }) => dataLossExactness[lossFrom ?? "usual"],
+  },
   costClass: {
     title: "cost tier",
     unit: "count",

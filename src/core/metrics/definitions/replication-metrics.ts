@@ -1,6 +1,6 @@
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { type MetricDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import type { MetricDefinition, MetricDefinitions } from "./metric-definition.ts";
 
 const lagMetric = (title: string, percentile: keyof ReplicaReport["lagMs"]): MetricDefinition<ReplicaReport> => ({
   title,
@@ -13,19 +13,8 @@ const lagMetric = (title: string, percentile: keyof ReplicaReport["lagMs"]): Met
 });
 
 export const replicaMetrics = {
-  appliesPerSecond: {
-    title: "replicated writes",
-    unit: "rate",
-    read: ({ appliesPerSecond }) => appliesPerSecond,
-    formula: "The replica applies every write that the primary accepts",
-    exactness: trafficEquations,
-  },
   "lag.mean": lagMetric("mean replication lag", "mean"),
-  "lag.p50": lagMetric("p50 replication lag", "p50"),
-  "lag.p90": lagMetric("p90 replication lag", "p90"),
-  "lag.p95": lagMetric("p95 replication lag", "p95"),
   "lag.p99": lagMetric("p99 replication lag", "p99"),
-  "lag.p999": lagMetric("p99.9 replication lag", "p999"),
 } satisfies MetricDefinitions<ReplicaReport>;
 
 /** Defines the probability that a read `afterMs` after a write is stale. */

@@ -24,13 +24,6 @@ export const shardingMetrics = {
     formula: "the shard's arrival rate / its capacity",
     exactness: trafficEquations,
   },
-  meanUtilization: {
-    title: "mean shard utilization",
-    unit: "share",
-    read: ({ meanUtilization }) => meanUtilization,
-    formula: "The mean of arrival rate / capacity over all shards",
-    exactness: trafficEquations,
-  },
   movedByModulo: {
     title: "keys moved by adding a shard (modulo hashing)",
     unit: "share",

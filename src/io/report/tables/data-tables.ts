@@ -254,10 +254,8 @@ function staleReadColumns(row: ReplicaReport | QuorumReport, id: string): TableR
 
 /** Shows how consumers and autoscaled components cope with a backlog, and how much data the requirements imply. */
 export function flowTables({ design, report: { nodes, data } }: Context): Blocks {
-  const consumers = nodes.flatMap(({ id, arrivalsPerSecond, backlog }) =>
-    backlog === null
-      ? []
-      : { id, backlog, ...metricCells(backlogMetrics, { arrivalsPerSecond, ...backlog }, { of: "backlog", id }) },
+  const consumers = nodes.flatMap(({ id, backlog }) =>
+    backlog === null ? [] : { id, backlog, ...metricCells(backlogMetrics, backlog, { of: "backlog", id }) },
   );
   const volume = data.volume && metricCells(volumeMetrics, data.volume, { of: "volume" });
   return [
