@@ -1,6 +1,7 @@
 import { findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -35,7 +36,7 @@ export function formatQuestions(design: Design, questions: readonly Question[], 
         monthlyCost !== null && `${formatMoney(monthlyCost, { digits: 2 })}/month`,
         traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,
       ];
-      return `    ${label}${isAssumed ? " (assumed)" : ""}: ${metrics.filter(Boolean).join(", ")}`;
+      return `    ${label}${isAssumed ? " (assumed)" : ""}: ${joinNonEmpty(metrics, ", ")}`;
     }),
   ]);
   return lines.length === 0 ? [] : [`Questions that could change these results. ${howToAnswer}`, ...lines];

@@ -4,6 +4,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
@@ -19,7 +20,7 @@ function focusOptions(design: Design, report: RoutingReport, focus: Focus): Pick
   const view = focusViewOf(design, catalog, focus, report);
   if (view === null) throwInvalidValue("focus", "has no components", "a component, a journey, or a group with members");
   const journey = "journeyId" in focus ? design.journeys.get(focus.journeyId) : undefined;
-  const flow = report.journeys.find(({ id }) => id === journey?.id)?.flow;
+  const flow = findById(report.journeys, journey?.id)?.flow;
   return {
     focus: { ...view, design: withLayout(view.design) },
     journey: flow ? { name: view.subject, isWrite: journey?.operation === "write", path: journeySteps(flow) } : null,

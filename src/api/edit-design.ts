@@ -12,7 +12,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { keyBy, runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
@@ -56,7 +56,7 @@ function applyFixes(original: Design, { fixes = [], ...circumstances }: EditOpti
   const offered = offeredFixes(state, refinedReport(state));
   const all = Object.entries(offered).flatMap(([id, fix]) => (fix ? { ...fix, id, name: fix.title } : []));
   // A title isn't ambiguous if several risks have the same fix.
-  const distinct = [...new Map(all.map((fix) => [fix.name + JSON.stringify(fix.edit), fix])).values()];
+  const distinct = [...keyBy(all, (fix) => fix.name + JSON.stringify(fix.edit)).values()];
   for (const text of wanted) {
     const { id, name } = itemById(all, text) ?? findByName("fixes", text, distinct, "a fix", "has no verified fix");
     // One fix can resolve another's risk or change what it needs, so each is verified on the design so far.

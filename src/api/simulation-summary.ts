@@ -1,6 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-
 import type { MetricNameOf, MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatMetricValue, metricHeadingOf } from "#src/core/metrics/definitions/headline-metrics.ts";
 import { analyticMetricOf } from "#src/core/metrics/simulation/analytic-metric-reference.ts";
@@ -9,7 +8,7 @@ import { describeTotals } from "#src/core/metrics/simulation/describe-totals.ts"
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { keyBy, unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { type Blocks, paragraphs, type RichCell, table, titledList } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
@@ -114,7 +113,7 @@ function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): 
 
 /** Lists each metric's simulated value, confidence interval, and analytic prediction. */
 export function simulationTable(design: Design, { report, comparison }: DesignRunReport, isBrief = false): Blocks {
-  const comparisons = new Map(comparison.rows.map((row) => [JSON.stringify(analyticMetricOf(row)), row]));
+  const comparisons = keyBy(comparison.rows, (row) => JSON.stringify(analyticMetricOf(row)));
   const rows = measurementsOf(design, report)
     .filter(({ metric }) => !isBrief || briefMetrics.includes(metric.figure))
     .map(({ name, metric, measured }) => {

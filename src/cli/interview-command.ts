@@ -1,5 +1,6 @@
 import { existsSync, statSync } from "node:fs";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
@@ -120,7 +121,7 @@ async function evaluateDesign(
       const details = first
         ? [`Same cause as above: ${first.result.found}.`]
         : [`${found}.`, advice, capsLevel && "This caps the level at junior."];
-      return formatVerdictLine(holds, [`${says}.`, ...details].filter(Boolean).join(" "));
+      return formatVerdictLine(holds, joinNonEmpty([`${says}.`, ...details], " "));
     });
     print([...assumed, ...verdicts].join("\n"));
   }

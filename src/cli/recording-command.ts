@@ -1,3 +1,4 @@
+import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { type Dimension, dimensions, type Level } from "#src/features/interview/model/questions/question.ts";
@@ -86,7 +87,7 @@ function toMarkJson(dimension: Dimension, { areas, items }: InterviewSummary, pr
 }
 
 function toReviewJson({ level, explanation, basis, criteria, areas, nextSteps }: InterviewSummary) {
-  const ids = (items: readonly ReviewItem[]) => items.map(({ id }) => id);
+  const ids = (items: readonly ReviewItem[]) => idsOf(items);
   return {
     levelReached: level,
     explanation,
@@ -129,7 +130,7 @@ export async function evaluateRecording(
     "",
     `${title}: ${label}`,
     ...mergeByCause(items).map(({ isMet: holds, title: says, when, evidence: found, source }) => {
-      const notes = [holds === null ? "" : sourceLabels[source], when].filter((note) => note !== "").join(", ");
+      const notes = joinNonEmpty([holds === null ? "" : sourceLabels[source], when], ", ");
       return formatVerdictLine(holds, `${says}${notes === "" ? "" : ` (${notes})`}: ${found.replaceAll("\n", " ")}`);
     }),
   ]);

@@ -1,3 +1,4 @@
+import { findById, idsOf } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 
@@ -8,11 +9,9 @@ export async function printTemplates(
   print: (text: string) => void,
 ): Promise<void> {
   if (name !== undefined) {
-    const template = templates.find((candidate) => candidate.id === name);
+    const template = findById(templates, name);
     if (template === undefined) {
-      throw new InvalidInputError([
-        `${name}: $: template not found; expected one of ${templates.map((candidate) => candidate.id).join(", ")}`,
-      ]);
+      throw new InvalidInputError([`${name}: $: template not found; expected one of ${idsOf(templates).join(", ")}`]);
     }
     print((await template.load()).trimEnd());
     return;

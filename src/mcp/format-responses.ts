@@ -29,7 +29,7 @@ import { severityTitles } from "#src/core/results/finding.ts";
 import { listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount } from "#src/core/risks/open-risks.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
@@ -79,7 +79,7 @@ export function formatKindSettings(id: string, withHelp: boolean): ToolResponse 
   const presets = catalog.get(id)?.presets ?? [];
   const listed = presets.map((preset) => (withHelp ? `${preset.id} (${preset.title})` : preset.id));
   if (presets.length > 0) lines.push(`Presets, written as "name (ID)" in text syntax: ${listed.join(", ")}`);
-  return { lines, data: { settings: form.map(({ name }) => name), presets: presets.map((preset) => preset.id) } };
+  return { lines, data: { settings: form.map(({ name }) => name), presets: idsOf(presets) } };
 }
 
 const maxRisks = 3;

@@ -3,7 +3,7 @@ import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { descending, getOrCreate, indexById, maxBy } from "#src/core/util/collections.ts";
+import { descending, findById, getOrCreate, indexById, maxBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
@@ -48,7 +48,7 @@ export function tryAlternatives(
     const node =
       guess.type === "rate"
         ? maxBy(loads, (item) => item.demandUtilization)
-        : loads.find(({ id }) => id === (edge?.target ?? guess.record));
+        : findById(loads, edge?.target ?? guess.record);
     const index = compiled.resolved.edges.findIndex((resolved) => resolved.edge.id === edge?.id);
     return {
       traffic: edge === undefined ? (node?.arrivalsPerSecond ?? 0) : edgeCallRate(compiled, solution(), index),

@@ -24,7 +24,7 @@ import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
 import { type Stepper, stepper } from "#src/core/util/stepper.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
@@ -132,7 +132,7 @@ export function prepareAnalysis(
       analysis,
       (load) => {
         const resized = prepareAnalysis(sizedFor(inputDesign, load), catalog);
-        return resized.ok ? resized.value : null;
+        return valueOrNull(resized);
       },
       withSlos,
     );
@@ -185,7 +185,7 @@ function meanAnalysis(design: Design, catalog: Catalog, state?: ScenarioState): 
   if (meanDesign === design) return null;
   const meanState = state === undefined ? undefined : { ...state, design: withoutPeaks(state.design) };
   const prepared = prepareAnalysis(meanDesign, catalog, meanState);
-  return prepared.ok ? prepared.value : null;
+  return valueOrNull(prepared);
 }
 
 function solveAt({ prepared, compiled, loadIndependent, unmodeled }: PreparedAnalysis, load: number): SolvedDesign {

@@ -3,6 +3,7 @@ import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import type { SaturationPointReport, ScaledLimits } from "#src/core/results/analysis-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { isAutoSized } from "./auto-size.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { fleetsOf } from "./fleet.ts";
@@ -85,7 +86,7 @@ const sizingLoadOf = ({ compiled }: SizedLimits): number => compiled.resolved.de
 /** Returns the saturation points that would stay if the design were sized for a higher load. */
 function fixedPoints(sized: SizedLimits): readonly SaturationPointReport[] {
   const { nodeById } = sized.compiled.resolved;
-  const points = new Map(sized.breaksFirst.map((point) => [point.node, point]));
+  const points = keyBy(sized.breaksFirst, (point) => point.node);
   const grows = (id: string, { resource }: SaturationPointReport): boolean => {
     const resolved = nodeById.get(id);
     if (resolved === undefined || resource === "link") return false;

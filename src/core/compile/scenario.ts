@@ -5,7 +5,7 @@ import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { isDerivedId, ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { scaleDistributionTimes } from "#src/core/design/service-percentiles.ts";
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, idsOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
@@ -64,7 +64,7 @@ export function effectScenarios({ scenarios }: Pick<Design, "scenarios">): reado
 export function findScenario(design: Design, id: string): Result<Scenario, Problem> {
   const [scenario, path] = [design.scenarios.get(id), "$.scenarios"];
   if (scenario === undefined) {
-    const ids = effectScenarios(design).map((each) => each.id);
+    const ids = idsOf(effectScenarios(design));
     const expected = ids.length === 0 ? "a file that defines scenarios" : `one of ${ids.join(", ")}`;
     return fail({ code: "missing-reference", path, message: `scenario "${id}" not found`, expected });
   }

@@ -5,7 +5,7 @@ import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
 import type { JourneyFlowReport, RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { findById, getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
 import { journeyCallsOf } from "./journey-calls.ts";
@@ -32,7 +32,7 @@ export function traceRouting(design: Design, catalog: Catalog): Routing {
 /** Returns a journey's calls without latencies. Null if the design doesn't compile or has no such journey. */
 export function traceSequence(design: Design, catalog: Catalog, journeyId: string): JourneySequence | null {
   const routing = traceRouting(design, catalog);
-  const flow = routing.ok ? routing.value.journeys.find(({ id }) => id === journeyId)?.flow : undefined;
+  const flow = routing.ok ? findById(routing.value.journeys, journeyId)?.flow : undefined;
   return flow === undefined
     ? null
     : getOrCreate(sequences, flow, () => withCallIndices(design, catalog, flow.sequence));

@@ -3,7 +3,7 @@ import type { Design, Settings } from "#src/core/design/document.ts";
 import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { minimumUtilizations } from "./auto-size-counts.ts";
@@ -49,7 +49,7 @@ export function withVendorQuotas(
     const rate = hasRates ? roundToDigits(rateOf(node) * (declared.sizingLoad ?? 1), 3) : 0;
     const defaults = { ...(rate > 0 && node.kind.managedService(node.rawSettings)?.defaultsAt?.(rate)) };
     for (const quota of quotasOf(node, declared)) {
-      const highest = Math.max(...sharing(declaredPools({ node, quota })).map((other) => other.quota.control.value));
+      const highest = maxOf(sharing(declaredPools({ node, quota })), (other) => other.quota.control.value);
       if (highest > quota.control.value) defaults[quota.control.setting] = highest;
     }
     return withDefaults(node, defaults);
@@ -68,7 +68,7 @@ export function withVendorQuotas(
     const { node, quota } = member;
     const pool = hasRates ? pools(member) : [member];
     const users = pool.length > 1 ? sharing(pool) : pool;
-    const total = Math.max(...users.map(limitOf));
+    const total = maxOf(users, limitOf);
     const reserved = sumBy(pool, limitOf) - sumBy(users, limitOf);
     const rate = rateOf(node);
     // A node's own servers already enforce a concurrency limit that it doesn't share.
@@ -100,7 +100,7 @@ export function withVendorQuotas(
 /** A reservation needs the vendor's approval if it exceeds what the other reservations leave of the shared quota. */
 function reservationControl({ quota: { control } }: Member, pool: readonly Member[]): UnitControl {
   const reserved = sumBy(pool, ({ quota }) => (quota.scope === "reserved" ? quota.control.value : 0));
-  const reservable = Math.max(...pool.map(({ quota }) => quota.reservable ?? 0));
+  const reservable = maxOf(pool, ({ quota }) => quota.reservable ?? 0);
   return { ...control, adjustableAbove: reservable - reserved + control.value };
 }
 

@@ -6,6 +6,7 @@ import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts"
 import { describeHardLimit } from "#src/core/component-api/managed-service.ts";
 import { exceedsModelMemory } from "#src/core/component-api/models/model-server.ts";
 import { maxReplicasPerShard } from "#src/core/component-api/sharding.ts";
+import { unique } from "#src/core/util/collections.ts";
 
 export interface ScalableNode {
   readonly id: string;
@@ -83,7 +84,7 @@ export function explainUnitScaling({ quotas }: ResolvedNode): string | undefined
   const capped = quotas?.find(({ control }) => control.value === control.hardLimit?.value);
   if (capped !== undefined) return describeHardLimit(capped.control, "It");
   const units = quotas?.map(({ control: { nouns } }) => nouns[1] ?? `${nouns[0]}s`);
-  return units && `Its vendor sizes it in ${[...new Set(units)].join(" and ")}, which a scaling plan adds.`;
+  return units && `Its vendor sizes it in ${unique(units).join(" and ")}, which a scaling plan adds.`;
 }
 
 /**

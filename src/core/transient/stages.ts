@@ -1,7 +1,7 @@
 import { countAt, replacedAfterMs } from "#src/core/compile/auto-count-scaling.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { detectionTimes, failoverTimes, type NodeTimes, stateAfter } from "#src/core/what-if/assess-outage.ts";
@@ -64,7 +64,7 @@ export function* stagesOf(
     if (!during.ok) return yield during;
     const { state } = during.value.compiled;
     const failovers = failoverTimes(rest.compiled.resolved, state, { scope: "scenario", target: "", effects: active });
-    const failedAtMs = Math.max(...active.map(({ type, atMs }) => (type === "down" ? atMs : 0)));
+    const failedAtMs = maxOf(active, ({ type, atMs }) => (type === "down" ? atMs : 0));
     const runningOf = (id: string): number => {
       const fleet = fleets.find(({ node }) => node === id);
       return fleet?.isAssumed ? countAt(fleet.starting, failedAtMs, fleet.from) : steadyCountOf(rest, id);

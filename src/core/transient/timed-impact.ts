@@ -3,7 +3,7 @@ import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { mapValues, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -97,7 +97,7 @@ export function* timedImpact(
       success < 0.99 && queue.length > 0 && !run.network.variant.compiled.state.down.has(queue.settings.node),
   );
   const delays = new Map(failing.map(({ queue, policy }) => [queue.settings.key, policy.redeliveryMs]));
-  const peaksAtEnd = new Map([...run.backlogs].map(([key, { peak }]) => [key, peak]));
+  const peaksAtEnd = mapValues(run.backlogs, ({ peak }) => peak);
   const brokerPeaksAtEnd = new Map(run.brokerPeaks);
   if (!run.isRecovered)
     for (const _ of run.runStage({ variant: rest, endMs: durationMs + maxRecoveryMs }, true)) {
@@ -135,9 +135,7 @@ export function* timedImpact(
     requests: sumBy(journeys, ({ requests }) => requests),
     failedRequests: sumBy(journeys, ({ failedRequests }) => failedRequests),
     peakBacklog: Math.round(timeline.reduce((peak, { backlog }) => Math.max(peak, backlog), 0)),
-    recoveryMs: isRecovered
-      ? Math.max(run.atMs - durationMs, ...backlogs.map(({ recoveryMs }) => recoveryMs ?? 0))
-      : null,
+    recoveryMs: isRecovered ? maxOf(backlogs, ({ recoveryMs }) => recoveryMs ?? 0, run.atMs - durationMs) : null,
     extraCost: Math.max(0, extraCost),
     lostMessages: Math.round(lostMessages),
     deadLetters: Math.round(deadLetters),

@@ -1,5 +1,5 @@
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { addTo, appendTo, getOrCreate, sum, sumBy } from "#src/core/util/collections.ts";
+import { addTo, appendTo, getOrCreate, keyBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
@@ -56,7 +56,7 @@ export class TimelineRun {
 
   constructor(normal: Variant, fleets: readonly ScalingFleet[], known?: Schedules) {
     this.#known = known;
-    this.#fleets = new Map(fleets.map((fleet) => [fleet.node, fleet]));
+    this.#fleets = keyBy(fleets, (fleet) => fleet.node);
     this.network = this.#normal = new FluidNetwork(normal);
     for (const seconds of warmUpSeconds) {
       this.network.solve(seconds, (node) => (this.#fleets.get(node)?.isAssumed ? 1 : this.#readyOf(node)));
@@ -96,7 +96,7 @@ export class TimelineRun {
   /** Runs a stage until `endMs`, and yields after each step. */
   *runStage({ variant, endMs, lost = [] }: Stage, isRecovery = false): Generator<undefined> {
     this.#lost = lost;
-    const earlier = new Map(this.network.queues.map((queue) => [queue.settings.key, queue]));
+    const earlier = keyBy(this.network.queues, (queue) => queue.settings.key);
     const network = new FluidNetwork(variant, this.#normal);
     for (const queue of network.queues) queue.continueFrom(earlier.get(queue.settings.key) ?? queue);
     this.network = network;
@@ -106,7 +106,7 @@ export class TimelineRun {
       // The shortest step grows with the step count, which bounds the work for a design that oscillates.
       const shortestMs = Math.max(minStepMs, (this.atMs - startMs) * 0.002 * 2 ** (step / 60));
       const changeMs = Math.min(...[...this.#fleets.values()].map(({ nextChangeMs }) => nextChangeMs));
-      const toMs = Math.min(endMs, Math.max(this.atMs + shortestMs, Math.min(this.atMs + stepMs, changeMs)));
+      const toMs = clamp(Math.min(this.atMs + stepMs, changeMs), this.atMs + shortestMs, endMs);
       const seconds = (toMs - this.atMs) / 1000;
       for (const { queue, scalesWith, station } of network.pools)
         if (station.dispatch === "shared-queue") queue.growth = this.#growthOf(scalesWith ?? "", toMs);
@@ -125,7 +125,7 @@ export class TimelineRun {
       // Waits peak before new instances arrive, and a long step would miss that.
       for (const { growth, waitMs } of network.queues)
         if (waitMs > 0 && growth.some(({ seconds }) => 1000 * seconds < 2 * waitMs + stepMs))
-          stepMs = Math.min(stepMs, Math.max(5000, waitMs / 4));
+          stepMs = clamp(waitMs / 4, 5000, stepMs);
       if (untilEmptyMs < 1.5 * stepMs) stepMs = untilEmptyMs;
       if (!isRecovery) this.log.add(network, seconds);
       for (const fleet of this.#fleets.values()) this.serving.set(fleet.node, this.#servingCount(fleet));

@@ -8,7 +8,7 @@ import type { CostLine } from "#src/core/results/cost-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { getOrCreate, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { bisect } from "#src/core/util/numbers.ts";
+import { bisect, clamp } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { QuantityKey, ResourceLimit } from "./resource-limits.ts";
 import { fromColumn, one, type Sampled, type Samples } from "./samples.ts";
@@ -124,7 +124,7 @@ export class Estimator {
       // An upstream limit holds back traffic, and a blocked server is less busy until its callees queue.
       const isBelowDemand = actual && journey.closed === null && !isOverloaded && (isBlocking || isHeldBack(actual));
       const admitted = isBelowDemand ? Math.min(1, actual.unclippedUtilization / demanded || 1) : 1;
-      const delayMs = Math.min(serviceMs / visits, Math.max(0, serving.latencyMs - serviceTimeMs(serving)));
+      const delayMs = clamp(serving.latencyMs - serviceTimeMs(serving), 0, serviceMs / visits);
       const callers = (incoming[index ?? -1] ?? []).filter(({ source }) => visited.has(source.node.id));
       const isPooled = station?.dispatch !== "random" && station?.dispatch !== "hash";
       const servers = (station?.servers ?? 1) * Math.sqrt(isPooled ? (station?.queues ?? 1) : 1);

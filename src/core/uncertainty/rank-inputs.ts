@@ -4,7 +4,7 @@ import { displayedSettings } from "#src/core/component-api/displayed-settings.ts
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { LikelyMetric, RankedInput } from "#src/core/results/likely-ranges.ts";
-import { addTo, descending, getOrCreate, groupBy, maxBy } from "#src/core/util/collections.ts";
+import { addTo, descending, getOrCreate, groupBy, idsOf, maxBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -127,7 +127,7 @@ function describeInput(
     range: [shown(range[0]), shown(range[1])],
     basis,
     source,
-    sharedWith: all.filter((other) => other.group === group && other !== input).map((other) => other.id),
+    sharedWith: idsOf(all.filter((other) => other.group === group && other !== input)),
   };
 }
 

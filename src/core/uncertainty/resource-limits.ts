@@ -8,7 +8,7 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { limiterSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
-import { addTo, groupBy, sum } from "#src/core/util/collections.ts";
+import { addTo, groupBy, maxOf, sum } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
@@ -72,7 +72,7 @@ export function resourceLimitsOf(state: SolvedState): readonly ResourceLimit[] {
     const rows = (itemById(report.nodes, resource.node)?.resources ?? []).filter(
       (row) => row.resource !== "memory" && row.resource !== "quota" && row.utilization > 0,
     );
-    const highest = Math.max(...rows.map((row) => row.utilization));
+    const highest = maxOf(rows, (row) => row.utilization);
     if (rows.length < 2 || !Number.isFinite(highest)) return [limit(occupied)];
     const timesOf: Readonly<Record<string, Times>> = { cpu: work, gpu: work, workers: occupied, capacity: occupied };
     return rows.map((row) => ({
@@ -83,7 +83,7 @@ export function resourceLimitsOf(state: SolvedState): readonly ResourceLimit[] {
   // The reported saturation loads also cover uneven traffic and downstream queueing.
   return [...groupBy(limits, ({ node }) => node)].flatMap(([node, own]) => {
     const point = report.breakingLoads.find((each) => each.node === node && each.waitsFor === undefined);
-    const factor = point === undefined ? 1 : 1 / point.load / Math.max(...own.map((each) => each.utilization));
+    const factor = point === undefined ? 1 : 1 / point.load / maxOf(own, (each) => each.utilization);
     return own.map((each) => ({ ...each, utilization: each.utilization * factor }));
   });
 }
@@ -102,7 +102,7 @@ export function withGrowth({ design, analysis }: SolvedState, limits: readonly R
     const [fleet, min] = [fleetOf(node), Number(node.settings["minInstances"] ?? 1)];
     const [max, policy] = [maxAutoCountOf(node, fleet), { zones: fleet.zones }];
     const countFor = (busy: number): number => Math.max(min, Math.min(max, recommendInstances(busy, policy)));
-    const current = Math.max(...own.filter(grows).map(({ utilization }) => utilization)) * (design.sizingLoad ?? 1);
+    const current = maxOf(own.filter(grows), ({ utilization }) => utilization) * (design.sizingLoad ?? 1);
     // Sizing ignores time that's blocked on an overloaded dependency, which the utilization includes.
     const { instances } = node.serving;
     let working = instances;

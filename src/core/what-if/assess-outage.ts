@@ -7,7 +7,7 @@ import { findReplicaFailover } from "#src/core/compile/results/availability/repl
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, sumBy, unique } from "#src/core/util/collections.ts";
 import { computeBacklogs } from "./backlogs.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
 import { computeDataLoss } from "./data-loss.ts";
@@ -194,7 +194,7 @@ function interruptionOf(
   lastsMs: number,
 ): Interruption | null {
   const worse = affectedJourneys(initial).filter(({ id, failedPerSecond, offeredPerSecond }) => {
-    const later = lasting.find((journey) => journey.id === id);
+    const later = findById(lasting, id);
     return failedPerSecond - (later?.failedPerSecond ?? 0) > 0.001 * offeredPerSecond;
   });
   return worse.length === 0 ? null : { lastsMs, failedPerSecond: totalFailedPerSecond(worse), journeys: worse };

@@ -7,7 +7,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, maxOf } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -119,7 +119,7 @@ export function formatOutageErrors(consequence: Consequence): readonly string[] 
   if (failedPerSecond > 0)
     return [formatRate(failedPerSecond), ...(hasStalls(consequence.journeys) ? ["fail or stall"] : [])];
   if (brief === null) return [];
-  const rate = formatRate(Math.max(...(brief.phases ?? [brief]).map((phase) => phase.failedPerSecond)));
+  const rate = formatRate(maxOf(brief.phases ?? [brief], (phase) => phase.failedPerSecond));
   return [brief.phases ? `up to ${rate}` : rate, `for ${formatDurationMs(brief.lastsMs)}`];
 }
 

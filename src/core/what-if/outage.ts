@@ -9,6 +9,7 @@ import { zoneOutages } from "#src/core/component-api/outage-settings.ts";
 import type { Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 
@@ -87,7 +88,7 @@ function spreadZoneOutages(resolved: ResolvedDesign): readonly Outage[] {
 
 /** Applies all of a scenario's effects simultaneously, for the duration of the longest one. */
 function scenarioOutage({ id, effects = [] }: Scenario): Outage {
-  const longestMs = Math.max(...effects.map(({ forMs = Number.POSITIVE_INFINITY }) => forMs));
+  const longestMs = maxOf(effects, ({ forMs = Number.POSITIVE_INFINITY }) => forMs);
   return {
     scope: "scenario",
     target: id,

@@ -8,7 +8,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
-import { getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { getOrCreate, maxBy, maxOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { computeBacklogs, computeDownstreamDrains } from "./backlogs.ts";
 import type { Baseline } from "./baseline.ts";
@@ -30,7 +30,7 @@ export function computeRecoveryDelay(baseline: Baseline, during: SettledCascade,
     const blocking = open.filter((edge) =>
       [edge, ...upstreamEdges(edges, edge.source)].some(({ source }) => source.node.id === node),
     );
-    const blockedMs = Math.max(0, ...blocking.map(openMsOf));
+    const blockedMs = maxOf(blocking, openMsOf, 0);
     const longer = blockedMs === 0 ? [] : computeBacklogs(baseline, during, forMs + blockedMs);
     return {
       node,
@@ -67,7 +67,7 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
   const utilizationOf = (node: number): number =>
     baseline.load / (loadIndependent.saturationLoad[node] ?? Number.POSITIVE_INFINITY);
   const first = new Set(pending.map(({ routine }) => required(compiled.model.routines[routine], "routine").node));
-  const upstreamUtilization = Math.max(...[...first].map(utilizationOf));
+  const upstreamUtilization = maxOf([...first], utilizationOf);
   return compiled.resolved.nodes.flatMap((node): readonly RecoveryDelay[] => {
     const station = compiled.stationOfNode[node.index] ?? -1;
     const [pendingRequests = 0, normal = 0] = [pendingArrivals[station], prepared.unthrottled.arrivals[station]];

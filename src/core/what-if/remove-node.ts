@@ -9,7 +9,7 @@ import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compi
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { keyBy, sumBy, unique } from "#src/core/util/collections.ts";
 
 /** How callers behave after a node is removed from the design. */
 export type Bypass =
@@ -218,7 +218,7 @@ function joinedEdges(
   incoming: readonly ResolvedEdge[],
   downstream: readonly ResolvedEdge[],
 ): Design["edges"] {
-  const callers = new Map(incoming.map((call) => [call.edge.id, call]));
+  const callers = keyBy(incoming, (call) => call.edge.id);
   const joined = new Map<string, DesignEdge>();
   for (const edge of design.edges.values()) {
     joined.set(edge.id, edge);

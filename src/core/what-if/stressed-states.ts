@@ -1,7 +1,7 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
@@ -41,9 +41,6 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
 }
 
 function peakUtilizationOf({ saturated, moreLoaded }: Consequence): number {
-  const highest = Math.max(
-    saturated[0]?.utilization ?? 0,
-    ...moreLoaded.map(({ utilizationAfter }) => utilizationAfter),
-  );
+  const highest = maxOf(moreLoaded, ({ utilizationAfter }) => utilizationAfter, saturated[0]?.utilization ?? 0);
   return highest > utilizationTarget ? highest : 0;
 }

@@ -26,7 +26,7 @@ import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
 import { affectedByEffects, analysisWithEffects } from "./scenario-analysis.ts";
 
 /** The design that variants start from. Each variant is auto-sized, unless the design comes from `withAutoSizes`. */
@@ -91,7 +91,7 @@ export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1
   const { design = base.design, edits = [], effects = [] } = change;
   const create = (): Variant | null => {
     const variant = variantOrProblems(base, change, load);
-    return variant.ok ? variant.value : null;
+    return valueOrNull(variant);
   };
   if (change.isOneOff === true || edits.length + effects.length === 0) return create();
   const { designIds, entries } = getOrCreate(

@@ -10,7 +10,13 @@ import { type OpenQuestion, openQuestionSlice } from "#src/editor/ui-store/open-
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { EditorContext, useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  EditorContext,
+  useDesign,
+  useIsAnalyzed,
+  useSession,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
@@ -109,7 +115,7 @@ const maxProblems = 5;
 /** Lists the errors that prevent analysis, each with a link to its settings. */
 function AnalysisProblems() {
   const problems = useSession((state) => state.analysisProblems);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   if (problems.length === 0) return null;
   return (
     <div className={styles["problems"]}>

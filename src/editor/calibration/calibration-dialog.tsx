@@ -8,7 +8,7 @@ import { type MeasurementTarget, measurementsOf, targetNameOf } from "#src/core/
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type CalibrationRequest, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
@@ -40,7 +40,7 @@ export function CalibrationDialog(props: CalibrationDialogProps): JSX.Element {
 function ResultsDialog(props: CalibrationDialogProps & { readonly initialTarget: MeasurementTarget }) {
   const { request, createEngine, initialTarget } = props;
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const [choices, setChoices] = useState<FitChoices>({ target: initialTarget, endpoint: null });
   const { target, endpoint, adjust } = choices;
   const { runs, ...files } = useResultFiles(createEngine, request.files);

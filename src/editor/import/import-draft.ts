@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ChosenFile, FileOutcome, ImportEngine, SourceSummary } from "./import-engine.ts";
@@ -94,7 +94,7 @@ export function createImportDraft({ engine, openDesign, ...initial }: ImportDraf
     page: number | undefined,
     fallbackNotice: string | null,
   ): Promise<void> {
-    const merged = [...new Map([...files, ...added].map((file) => [file.path, file])).values()];
+    const merged = [...keyBy([...files, ...added], (file) => file.path).values()];
     const request = { files: merged, openDesign: openDesign(), ...definedFields({ page }) };
     const response = await engine.call("read", request);
     if (!response.ok) return setState({ notice: describeWorkerFailure(response.problem) });

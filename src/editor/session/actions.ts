@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { metricsHiddenMessage } from "./metrics-visibility.ts";
 import { type PanePage, pageTitle } from "./pane-pages.ts";
@@ -58,7 +59,7 @@ export function createActionRegistry(): ActionRegistry {
         (action): RegisteredAction => ({ shortcuts: [], disabledReason: () => null, ...action }),
       );
       const { actions } = store.getState();
-      const ids = new Set(actions.map((action) => action.id));
+      const ids = new Set(idsOf(actions));
       for (const { id } of added) if (ids.has(id)) throw new Error(`Duplicate action ID "${id}"`);
       store.setState({ actions: [...actions, ...added] });
       return () => store.setState(({ actions: all }) => ({ actions: all.filter((action) => !added.includes(action)) }));

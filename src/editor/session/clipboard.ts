@@ -18,7 +18,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
 import { absolutePosition, anchorIdOf, undeletableItems } from "#src/core/design/queries.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -79,10 +79,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     const { design } = current();
     const isNew = (id: string | undefined) => id !== undefined && !before.nodes.has(id) && !before.annotations.has(id);
     const added = [...design.nodes.values(), ...design.annotations.values()].filter(({ id }) => isNew(id));
-    select(
-      added.filter(({ parent }) => parent === undefined || !isNew(parent)).map(({ id }) => id),
-      [],
-    );
+    select(idsOf(added.filter(({ parent }) => parent === undefined || !isNew(parent))), []);
   }
 
   /** Inserts and selects copied items. Without a target position, they're offset from the originals. */
@@ -216,7 +213,7 @@ const duplicateFragment: typeof pasteFragment = (design, args) => {
   if (!pasted.ok) return pasted;
   const isNew = (id: string | undefined) => id !== undefined && !design.nodes.has(id) && !design.annotations.has(id);
   const added = [...pasted.value.nodes.values(), ...pasted.value.annotations.values()].filter(({ id }) => isNew(id));
-  const ids = added.filter((item) => !isNew(anchorIdOf(item))).map(({ id }) => id);
+  const ids = idsOf(added.filter((item) => !isNew(anchorIdOf(item))));
   return updateContainment(numberDuplicateNames(design, pasted.value), { ids, kinds: args.kinds });
 };
 

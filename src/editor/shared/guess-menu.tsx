@@ -10,6 +10,7 @@ import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { capitalize, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -25,7 +26,7 @@ interface GuessMenuProps extends GuessKey {
 }
 
 export function GuessMenu({ type, record, onClose }: GuessMenuProps) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const guess = useMemo(() => findGuess(design, report, { type, record }), [design, report, type, record]);
   return guess === null ? null : <Choices design={design} guess={guess} onClose={onClose} />;

@@ -1,6 +1,7 @@
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { idsOf, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { heading, lead, list, type ReportDocument, strong, table, text, titled } from "./document.ts";
@@ -68,7 +69,7 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
 
 /** Returns true if the design, one of its journeys, or one of its SLOs passed before the change and fails after it. */
 export function isRegression(before: Side, after: Side): boolean {
-  const running = new Set(before.report.journeys.filter((journey) => !isStalled(journey)).map(({ id }) => id));
+  const running = new Set(idsOf(before.report.journeys.filter((journey) => !isStalled(journey))));
   return (
     (before.report.verdict.passed && !after.report.verdict.passed) ||
     after.report.journeys.some((journey) => running.has(journey.id) && isStalled(journey)) ||
@@ -78,7 +79,7 @@ export function isRegression(before: Side, after: Side): boolean {
 
 /** Pairs SLOs by metric and journey ID, because a journey can be renamed. */
 function pairedTargets(before: Side, after: Side) {
-  const targetsOf = (side: Side) => new Map(buildSloRows(side).map((target) => [target.key, target]));
+  const targetsOf = (side: Side) => keyBy(buildSloRows(side), (target) => target.key);
   const [earlier, later] = [targetsOf(before), targetsOf(after)];
   return [...new Map([...earlier, ...later])].map(([key, { journey, measured }]) => ({
     name: `${journey}: ${measured}`,

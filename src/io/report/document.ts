@@ -1,6 +1,6 @@
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
 import type { DiagramPalette } from "../svg/palette.ts";
 import type { Orientation } from "./page-layout.ts";
@@ -216,7 +216,7 @@ export function sizedTable(
 
 /** Creates small, muted text that explains a table or a chart, or no block if all sentences are empty. */
 export function caption(...sentences: readonly string[]): Blocks {
-  const content = sentences.filter((sentence) => sentence !== "").join(" ");
+  const content = joinNonEmpty(sentences, " ");
   return content === "" ? [] : [lead("subtitle", content)];
 }
 

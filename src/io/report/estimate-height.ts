@@ -1,5 +1,5 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, plainText, richCell, type TableBlock } from "./document.ts";
 import { fontSizes, lineHeight, maxImageHeight, textArea, warningWidth } from "./page-layout.ts";
 
@@ -59,10 +59,8 @@ function heightOf(block: Block): number {
       return (
         22 +
         (metric + note) * lineHeight +
-        Math.max(
-          ...block.items.map(({ likely, explanation }) =>
-            sum([likely, explanation].map((line) => textHeight(line, note, width / 4 - 22))),
-          ),
+        maxOf(block.items, ({ likely, explanation }) =>
+          sum([likely, explanation].map((line) => textHeight(line, note, width / 4 - 22))),
         )
       );
     case "pictures":

@@ -1,3 +1,4 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { escapeInlineMarkdown, escapeMarkdown, markdownTable } from "../markdown-text.ts";
 import {
   type Block,
@@ -20,10 +21,10 @@ export function writeMarkdown(
   urlOf: ((diagram: ReportDiagram) => string) | null = null,
 ): string {
   const write = (children: Blocks): string =>
-    children
-      .map((block) => renderBlock(block, urlOf, write).join("\n"))
-      .filter((text) => text !== "")
-      .join("\n\n");
+    joinNonEmpty(
+      children.map((block) => renderBlock(block, urlOf, write).join("\n")),
+      "\n\n",
+    );
   return `${write(blocks)}\n`;
 }
 

@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, plainText, richCell, type TableBlock } from "./document.ts";
 
 /**
@@ -31,7 +32,7 @@ function tableLines({ columns, rows }: TableBlock): readonly string[] {
   const lines = [columns.map(({ title }) => title), ...rows.map((row) => row.map(formatCell))];
   const padded = columns.map(({ kind }, column) => {
     const cells = lines.map((line) => line[column] ?? "");
-    const width = Math.max(...cells.map(({ length }) => length));
+    const width = maxOf(cells, ({ length }) => length);
     return cells.map((cell) => (kind === "number" && column > 0 ? cell.padStart(width) : cell.padEnd(width)));
   });
   return lines.map((_, row) =>

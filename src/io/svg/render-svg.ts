@@ -34,10 +34,11 @@ import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/plac
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatStepLatency, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, fitAnnotationText } from "./draw-annotation.ts";
@@ -131,9 +132,7 @@ export function renderSvg(
   };
   const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
   const background = options.background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`;
-  const svg = [svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"]
-    .filter((element) => element !== "")
-    .join("\n");
+  const svg = joinNonEmpty([svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"], "\n");
   return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
 }
 
@@ -173,7 +172,7 @@ export function drawDiagram(
   // Text and lines on a white background need the light theme's colors, even if the cards are dark.
   const backdropTheme = background === "white" ? "light" : theme;
   const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
-  const kindOf = (id: string) => catalog.get(scene.design.nodes.get(id)?.kind ?? "");
+  const kindOf = (id: string) => kindOfNode(scene.design, catalog, id);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
   const { index, isSketch, fullReport, journey, rateOf } = appearance;
   const routes = routeEdges(scene.obstacles, styledEdges(scene.design, catalog));
@@ -221,7 +220,7 @@ export function drawDiagram(
     const kind = kindOf(id);
     if (node === undefined || kind === undefined) return [];
     const drawn = appearance.drawnCard(node, kind);
-    const ids = (groups.members.get(id) ?? [node]).map((member) => member.id);
+    const ids = idsOf(groups.members.get(id) ?? [node]);
     const step = drawn.group === undefined ? journey?.path.stepByNode.get(id) : groupStep(journey?.path, ids);
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
     return [{ ...drawn, box, severity: severityOf(id), step, isOnPath }];
@@ -291,7 +290,7 @@ export function drawDiagram(
     })),
   ]);
   return {
-    body: body.filter((element) => element !== "").join("\n"),
+    body: joinNonEmpty(body, "\n"),
     bounds: scene.bounds,
     extent: { x: extent.x - 6, y: extent.y - 6, width: extent.width + 12, height: extent.height + 12 },
     backdrop,

@@ -4,7 +4,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import { edgeUsesOf, isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -80,7 +80,7 @@ function callOption(design: Design, { source, target }: DesignEdge, call: Omit<A
     (condition !== "always" || share === 1) && conditionLabels[condition],
   ];
   return {
-    label: batch === undefined ? capitalize(label.filter(Boolean).join(", ")) : formatCount(batch),
+    label: batch === undefined ? capitalize(joinNonEmpty(label, ", ")) : formatCount(batch),
     statement: { type: "calls", node: source, calls: [{ target, ...call }] },
   };
 }
@@ -102,8 +102,9 @@ function shareCandidate(
   const incoming = callsAt(design, "target", edge.source);
   const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.callsPerSecond;
   const ask = (question: string, doubt: number, answers: readonly Omit<AnsweredCall, "target">[]): Candidate => {
-    const options = new Map(
-      answers.map((answer) => callOption(design, edge, { ...answer, isCount })).map((each) => [each.label, each]),
+    const options = keyBy(
+      answers.map((answer) => callOption(design, edge, { ...answer, isCount })),
+      (each) => each.label,
     );
     return {
       id: `call:${edge.id}`,
@@ -113,7 +114,7 @@ function shareCandidate(
       edges: [edge.id],
       options: [...options.values()].slice(0, 4),
       doubt,
-      impact: Math.max(...[requests, requests / 100].map((rate) => estimator.ofRates([[edge.id, rate]]))),
+      impact: maxOf([requests, requests / 100], (rate) => estimator.ofRates([[edge.id, rate]])),
     };
   };
   const isNarrowed = calls !== 1 || condition !== "always";

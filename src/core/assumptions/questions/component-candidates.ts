@@ -4,7 +4,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
-import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -49,7 +49,7 @@ function guessCandidate(
   { guess, variants, changesVerdict }: GuessTrials,
 ): Candidate | null {
   const { type, record, question, alternatives } = guess;
-  const impact = Math.max(Number(changesVerdict === true), ...variants.map((variant) => estimator.ofVariant(variant)));
+  const impact = maxOf(variants, (variant) => estimator.ofVariant(variant), Number(changesVerdict === true));
   const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;
   if (rate === undefined) {
     const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));
@@ -105,7 +105,7 @@ function hitRatioCandidate(
     question: `What is the hit ratio of ${nodeName(design, id)}?`,
     options: ratios.map((hitRatio) => settingsOption(id, formatPercent(hitRatio), { hitRatio })),
     doubt: isCdn ? 0.6 : 0.4,
-    impact: Math.max(...ratios.map(impactAt)),
+    impact: maxOf(ratios, impactAt),
   };
 }
 

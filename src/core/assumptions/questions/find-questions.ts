@@ -2,7 +2,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, maxOf } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { trialBudget } from "../try-guesses.ts";
@@ -82,7 +82,7 @@ function solveCandidate(
     .sort(descending(([id, move]) => move + Number(about.edges.includes(id))));
   const shown = [...new Map(edges).keys()].slice(0, maxTrafficRows);
   return {
-    impact: Math.max(...answers.map(({ outlook }) => impactOf(state, base, outlook))),
+    impact: maxOf(answers, ({ outlook }) => impactOf(state, base, outlook)),
     solved: {
       ...about,
       answers: answers.map(({ label, text, outlook: { passed, limit, cost, rates } }, index) => ({

@@ -1,6 +1,6 @@
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { isOverloaded, type NodeLoad } from "#src/core/results/loads-report.ts";
-import { addTo, indexById, sumBy } from "#src/core/util/collections.ts";
+import { addTo, indexById, maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { callsAt } from "../component-connections.ts";
@@ -53,7 +53,7 @@ export function ratesOf({ compiled, solution }: Variant): Rates {
 
 /** Auto-sized components follow their traffic, so they don't set the limit. */
 function quickOutlook(loads: readonly NodeLoad[], cost: number | null, rates: Rates): Outlook {
-  const limit = Math.max(0, ...loads.map((node) => (node.autoSized ? 0 : node.demandUtilization)));
+  const limit = maxOf(loads, (node) => (node.autoSized ? 0 : node.demandUtilization), 0);
   return { passed: !loads.some(isOverloaded), limit, cost, rates };
 }
 

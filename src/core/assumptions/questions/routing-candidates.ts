@@ -3,7 +3,7 @@ import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts"
 import type { DesignEdge, Journey } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { idsOf, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -32,10 +32,10 @@ export function routingCandidates(
     open.filter((edge) => journeyCallsOf(design, catalog, id, router).some((call) => call.edge === edge.id));
   const isNamed = ({ id, source, operation }: Journey): boolean =>
     journeys.some((other) => other.id !== id && other.source === source && other.operation === operation);
-  const subjects = { nodes: [router, ...open.map(({ target }) => target)], edges: open.map(({ id }) => id) };
+  const subjects = { nodes: [router, ...open.map(({ target }) => target)], edges: idsOf(open) };
   const nameOf = ({ target }: DesignEdge): string => nodeName(design, target);
   const impactOf = (edges: readonly DesignEdge[], change: (rate: number) => number): number =>
-    Math.max(...edges.map(({ id }) => estimator.ofRates([[id, change(estimator.rateOf(id))]])));
+    maxOf(edges, ({ id }) => estimator.ofRates([[id, change(estimator.rateOf(id))]]));
   if (journeys.every((each) => !each.route && !isNamed(each) && usedBy(each).length === open.length)) {
     const total = sumBy(choices, ({ edge }) => estimator.rateOf(edge.id));
     const shares = open.map(({ id }) => estimator.rateOf(id) / total);

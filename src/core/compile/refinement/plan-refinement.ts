@@ -2,6 +2,7 @@ import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import type { ArrivalPattern, SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { type CompiledDesign, compileDesign } from "../compile-design.ts";
@@ -69,9 +70,7 @@ export function planRefinement(
       (circuitBreaker?.refusedShare ?? 0) > 0 ? breakerCycleMs(compiled, id) : 0,
     ),
   );
-  const slowestMs = Math.max(
-    ...journeys.map(({ latencyMs, closed }) => (latencyMs.p99 ?? 0) + (closed?.thinkTimeMs ?? 0)),
-  );
+  const slowestMs = maxOf(journeys, ({ latencyMs, closed }) => (latencyMs.p99 ?? 0) + (closed?.thinkTimeMs ?? 0));
   const warmUpMs = Math.max(1, WARM_UP_LATENCIES * slowestMs, WARM_UP_CYCLES * cycleMs);
   const stations = model.stations.map((station) => withFixedSize(station, nodes[station.node]?.instances ?? null));
   return {

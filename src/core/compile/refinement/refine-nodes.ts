@@ -3,6 +3,7 @@ import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-r
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { EdgeReport, EdgeResourceReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedEdge, SimulatedNode } from "#src/core/results/simulation-report.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import {
   chooseValue,
   confirms,
@@ -45,8 +46,7 @@ function refineTraffic(
   { simulated, seconds, blocks, hasGap }: NodeSample,
 ): Partial<NodeReport> | null {
   const choose = (key: "arrivalsPerSecond" | "completedPerSecond" | "rejectedPerSecond" | "utilization"): number => {
-    const requests =
-      seconds * Math.max(...[node, simulated].map((of) => of[key === "utilization" ? "arrivalsPerSecond" : key]));
+    const requests = seconds * maxOf([node, simulated], (of) => of[key === "utilization" ? "arrivalsPerSecond" : key]);
     const measured = { value: simulated[key], halfWidth95: simulated.intervals[key] };
     // A design has dozens of rates that should be exact, so one of them would often be contradicted by chance.
     const isExact =

@@ -16,7 +16,7 @@ import type {
   SimulatedEdgeResource,
   SimulatedNode,
 } from "#src/core/results/simulation-report.ts";
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { fansOutToInstances, skipsServers } from "./server-arrivals.ts";
 import { byCause } from "./simulation-series.ts";
@@ -161,10 +161,9 @@ function rateLimitOf(
   const index = model.limiters.findIndex((limiter) => limiter.node === node);
   if (index < 0) return null;
   const limit = rateLimits.get(node);
-  const indexes =
-    limit?.type === "limiter" && limit.byOperation ? [...new Set(Object.values(limit.byOperation))] : [index];
+  const indexes = limit?.type === "limiter" && limit.byOperation ? unique(Object.values(limit.byOperation)) : [index];
   const rate = (count: "asked" | "passed"): PooledMetric =>
-    pooled.perSecond(({ limiters }) => indexes.reduce((sum, each) => sum + (limiters[each]?.[count] ?? 0), 0));
+    pooled.perSecond(({ limiters }) => sumBy(indexes, (each) => limiters[each]?.[count] ?? 0));
   return { askedPerSecond: rate("asked").value, passedPerSecond: rate("passed").value };
 }
 

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -53,7 +53,7 @@ export const answerers: Readonly<
     }
     const callers = listCallers(facts, (call) => syncCalls.includes(call) && call.timeoutMs === null);
     if (callers) return open(`Calls from ${callers} have no timeout, so a slowdown looks the same as an outage.`);
-    const longestMs = Math.max(...syncCalls.map(({ timeoutMs }) => Number(timeoutMs)));
+    const longestMs = maxOf(syncCalls, ({ timeoutMs }) => Number(timeoutMs));
     const p99 = facts.metrics?.residenceMs.p99;
     return known(
       `Calls time out after ${formatDurationMs(longestMs)}.${p99 == null ? "" : ` Its own p99 latency is ${formatDurationMs(p99)}.`}`,

@@ -1,5 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -34,7 +34,7 @@ export function findDetector(facts: OutageFacts): FailureDetector | null {
   if (checks.length === 0) return null;
   return {
     subject: `Health checks from ${listCallers(facts, (call) => checks.includes(call))}`,
-    when: formatWhen(Math.max(...checks.map(({ detectionMs }) => Number(detectionMs)))),
+    when: formatWhen(maxOf(checks, ({ detectionMs }) => Number(detectionMs))),
     assumed: checks.every(({ isDetectionSet }) => isDetectionSet) ? null : "health check interval",
   };
 }

@@ -11,7 +11,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "../format-what-if.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
@@ -71,7 +71,7 @@ export function outageFacts(context: DrillContext, consequence: Consequence): Ou
   if (node === undefined || kind === undefined || !isNodeOutage(consequence.loss)) return null;
   const extent = extentOf(consequence.loss);
   const members = [...design.nodes.values()].filter((member) => isTargetedBy(design, member, target));
-  const downIds = new Set(kind.isContainer ? members.map(({ id }) => id) : [target]);
+  const downIds = new Set(kind.isContainer ? idsOf(members) : [target]);
   for (const loss of zoneLosses ?? []) downIds.add(loss.node);
   const metrics = itemById(report.nodes, target) ?? null;
   const settings = { ...node.settings, ...(metrics?.autoSized && { instances: metrics.instances }) };

@@ -8,12 +8,13 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
 import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
@@ -26,7 +27,7 @@ const mainGroupCount = 2;
 
 /** Shows the requirements, the estimates derived from them, and how the design compares. */
 export function CapacityEstimate() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   const groups = useMemo(
     () => computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report)),
@@ -81,8 +82,8 @@ function Group({ design, group }: { readonly design: Design; readonly group: Est
 /** Returns a headline with the peak rate and total storage. */
 function headlineOf(groups: readonly EstimateGroup[]): string {
   const rows = groups.flatMap((group) => group.rows);
-  const peak = rows.find(({ id }) => id === "peak-rate");
-  const storage = rows.find(({ id }) => id === "bytes-kept");
+  const peak = findById(rows, "peak-rate");
+  const storage = findById(rows, "bytes-kept");
   if (peak === undefined && storage === undefined) return "Enter your requirements";
   const phrases = [
     ...(peak === undefined ? [] : [`${peak.text} at peak`]),

@@ -4,7 +4,7 @@ import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../explanation-panel.module.css";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { useLikelyRanges } from "./use-likely-ranges.ts";
@@ -12,7 +12,7 @@ import { useLikelyRanges } from "./use-likely-ranges.ts";
 /** Explains the likely range of a metric that a tile can show. */
 export function LikelyExplanation({ metric }: { readonly metric: MetricReference }): ReactElement | null {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const headline = useSession((state) => state.headline);
   const likely = useLikelyRanges();
   if (headline === null) return null;

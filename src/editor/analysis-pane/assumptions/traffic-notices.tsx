@@ -4,13 +4,13 @@ import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 
 /** Shows the failed traffic checks of one level. Warnings after the first are folded, to keep the results in view. */
 export function TrafficNotices({ level }: Pick<TrafficWarning, "level">) {
-  const design = useDeferredValue(useSession((state) => state.design));
+  const design = useDeferredValue(useDesign());
   const [first, ...others] = useMemo(
     () => trafficWarnings(design).filter((warning) => warning.level === level),
     [design, level],

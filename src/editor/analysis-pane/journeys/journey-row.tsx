@@ -5,6 +5,7 @@ import { setJourneyOperation, updateJourney } from "#src/core/design/commands/jo
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import { isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -92,7 +93,7 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew,
 });
 
 function p99Of({ headline }: SessionState, id: string): { readonly text: string; readonly isMissed: boolean } | null {
-  const journey = headline?.journeys.find((candidate) => candidate.id === id);
+  const journey = findById(headline?.journeys, id);
   if (journey === undefined || journey.offeredPerSecond === 0) return null;
   const { latencyMs, saturated, targets } = journey;
   const text = latencyMs.p99 !== null ? formatLatency(latencyMs.p99, targets) : saturated ? "∞" : NO_VALUE;

@@ -5,6 +5,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import { isRouteGuessed } from "#src/core/editing/journeys/guessed-routes.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
@@ -99,7 +100,7 @@ const charWidth = 7;
 /** Widens the fields if their values need it. */
 function columnWidths(journeys: readonly Journey[]): CSSProperties {
   const width = (values: readonly (number | null | undefined)[], padding: number, min: number): string => {
-    const chars = Math.max(...values.map((value) => formatNumber(value ?? 0, { digits: 12 }).length));
+    const chars = maxOf(values, (value) => formatNumber(value ?? 0, { digits: 12 }).length);
     return `${Math.max(min, padding + charWidth * Math.min(chars, 10))}px`;
   };
   const rates = journeys.map(({ users, ratePerSecond }) => users ?? ratePerSecond);

@@ -11,7 +11,7 @@ import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useHighlight } from "#src/editor/shared/use-highlight.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { ComponentLabel } from "../component-label.tsx";
@@ -23,7 +23,7 @@ const maxRows = 3;
 
 /** Lists the first components to saturate. During a simulation, lists the busiest ones at the playhead. */
 export function Bottlenecks() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const headline = useSession((state) => state.headline);
   // A large design's utilization arrives well before its first report.
   const earlyLoads = useSession((state) => (state.headline === null ? state.nodeMetrics : null));

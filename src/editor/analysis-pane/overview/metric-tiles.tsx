@@ -10,7 +10,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { Tile, TileGrid } from "../tile.tsx";
 
@@ -35,7 +35,7 @@ function describeMissingReport({ design, analysisProblems, analysisFailure }: Se
 }
 
 function useTiles(): Tiles {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const headline = useSession((state) => state.headline);
   const reason = useSession(describeMissingReport);
   const journeyId = useUi(selectedJourneySlice);

@@ -6,7 +6,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { TopAssumptions } from "../assumptions/top-assumptions.tsx";
 import { JourneysSection } from "../journeys/journeys-section.tsx";
@@ -71,7 +71,7 @@ const overloadLinks = {
 /** Names a problem that the tiles don't explain, such as the overloaded component. */
 function VerdictNotice() {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const headline = useSession((state) => state.headline);
   const journeyId = useUi(selectedJourneySlice);
   const isSimulating = useUi(playbackSlice, ({ live }) => live !== null);

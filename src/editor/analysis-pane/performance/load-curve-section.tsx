@@ -9,6 +9,7 @@ import {
 } from "#src/core/metrics/headline-metrics.ts";
 import { formatLikelyRange } from "#src/core/metrics/text/likely-text.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -82,7 +83,7 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
   const likely = useLikelyRanges();
   const name = journeyName(design, journey.id);
   const peakRate = peakRateOf(report);
-  const points = curve.map((point) => point.journeys.find(({ id }) => id === journey.id));
+  const points = curve.map((point) => findById(point.journeys, journey.id));
   const shared = {
     height: 168,
     x: curve.map(({ load }) => load * peakRate),
@@ -162,7 +163,7 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
 export function findKneeLoad(curve: readonly LoadCurvePoint[], journeyId: string): number | null {
   let best: { load: number; power: number; isLast: boolean } | null = null;
   for (const point of curve) {
-    const journey = point.journeys.find(({ id }) => id === journeyId);
+    const journey = findById(point.journeys, journeyId);
     if (journey === undefined || journey.p99 === null || journey.p99 <= 0) continue;
     const power = journey.completedPerSecond / journey.p99;
     if (best === null || power > best.power) best = { load: point.load, power, isLast: true };

@@ -2,6 +2,7 @@ import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
@@ -17,7 +18,7 @@ export function PeakBacklogSection({ design, report }: { readonly design: Design
   const rows = report.nodes
     .flatMap(({ id, peakBacklog }) => (peakBacklog === undefined ? [] : [{ id, ...peakBacklog }]))
     .sort((a, b) => b.maxDelayMs - a.maxDelayMs);
-  const row = rows.find(({ id }) => id === selectedId) ?? rows[0];
+  const row = findById(rows, selectedId) ?? rows[0];
   if (row === undefined) return null;
   const name = nodeName(design, row.id);
   const peak = row.pattern === "daily" ? "daily peak" : "average burst";

@@ -13,7 +13,7 @@ import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import type { Blocks } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
@@ -25,7 +25,7 @@ import { PaneNote } from "../pane-text.tsx";
 /** Shows the availability tile's value, and its journey's downtime by cause. */
 export function AvailabilitySection() {
   const selectedId = useUi(selectedJourneySlice);
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const journey = useSession(({ report }) => report && selectedOrWorstJourney(report, selectedId, "availability"));
   const availability = useSession(({ report }) =>
     report === null || journey === null || report.isUnsolved === true
@@ -54,7 +54,7 @@ export function AvailabilitySection() {
 }
 
 function AvailabilityDetails({ journey }: { readonly journey: JourneyReport }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   if (report === null) return null;
   return (

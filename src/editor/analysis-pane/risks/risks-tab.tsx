@@ -4,6 +4,7 @@ import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
 import { removeDecisions } from "#src/core/design/commands/decision-commands.ts";
 import { openHints } from "#src/core/risks/open-risks.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
@@ -12,7 +13,7 @@ import { RiskMissingSettings } from "#src/editor/shared/risks/risk-missing-setti
 import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -48,7 +49,7 @@ export function RisksTab() {
 }
 
 function Durability() {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   if (report === null) return null;
   const blocks = [durabilityTables, distributionTables, flowTables].flatMap((tables) => tables({ design, report }));
@@ -65,7 +66,7 @@ function AcceptedRisks() {
   const findings = useUi(findingsSlice, (all) => (decisions.size === 0 ? null : all));
   const hasReport = useSession(({ report }) => report !== null);
   if (findings === null || !hasReport) return null;
-  const findingsByKey = new Map(findings.map((risk) => [findingKey(risk), risk]));
+  const findingsByKey = keyBy(findings, (risk) => findingKey(risk));
   const active = [...decisions].flatMap(([key, decision]) => {
     const risk = findingsByKey.get(key);
     return risk === undefined ? [] : { decision, risk };

@@ -6,6 +6,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
@@ -14,7 +15,7 @@ import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { focusQuestion, showQuestion } from "#src/editor/ui-store/open-question.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { caption } from "#src/io/report/document.ts";
@@ -104,7 +105,7 @@ export function useMarks(answer: WhatIfAnswer | null): void {
     const effects = "effects" in question ? question.effects : [];
     uiStore(session).set(blastRadiusSlice, {
       title: questionTitle(session.store.getState().design, question),
-      nodes: new Map(marks.map((mark) => [mark.node, mark])),
+      nodes: keyBy(marks, (mark) => mark.node),
       cutEdges: new Set(effects.flatMap(({ type, target = "" }) => (type === "partition" ? target : []))),
     });
   }, [session, answer, isSimulating]);
@@ -122,7 +123,7 @@ const applyAnswer: Command<{ readonly question: WhatIfQuestion; readonly fix: An
 function Fixes({ answer, onApply }: { readonly answer: WhatIfAnswer; onApply(to: WhatIfAnswer): void }): ReactNode {
   const { question, fixes } = answer;
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const isReadOnly = useIsReadOnly();
   const swapped = question.type === "swap" ? swapProduct(design, question) : null;
   const needsSwap = swapped?.ok === true && swapped.value !== design;

@@ -8,7 +8,7 @@ import {
   scalingPreviewSlice,
 } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { EditorContext, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { caption } from "#src/io/report/document.ts";
 import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { UtilizationSection } from "../performance/utilization-section.tsx";
@@ -41,7 +41,7 @@ export function GrowthView({ multiple }: { readonly multiple: number }): ReactNo
 }
 
 function PreviewUtilization(): ReactNode {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const report = useSession((state) => state.report);
   return report === null ? null : <UtilizationSection design={design} report={report} aside="In the preview" />;
 }

@@ -11,7 +11,7 @@ import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { outageOf } from "#src/editor/shared/question-actions.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
@@ -38,7 +38,7 @@ interface OutagePickerProps {
 /** Ranks the outages of components, zones, and connections by impact, to choose what fails. */
 export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
   const [search, setSearch] = useState("");
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const hasJourneys = useSession((state) => (state.report?.journeys.length ?? 0) > 0);
   const failure = useSession((state) => state.whatIf.failure);
   const { whatIf, isCurrent, isComplete } = useWhatIf();

@@ -4,9 +4,11 @@ import { catalog } from "#library/catalog.ts";
 import { defaultEffectAmounts } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { resolveSwap, swapChoices } from "#src/core/planning/swap/swap-choices.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { dayMs, hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
@@ -142,7 +144,7 @@ function FailureInputs({ design, value: effect, onChange }: InputProps<ScenarioE
   const { amount, ...rest } = effect;
   const { type, target = "" } = effect;
   const isEdge = design.edges.has(target);
-  const kind = catalog.get(design.nodes.get(ownerId(target))?.kind ?? "");
+  const kind = kindOfNode(design, catalog, ownerId(target));
   const mode = type === "slow" ? "slow" : amount === undefined ? "down" : "instances";
   const isSlow = mode === "slow";
   return (
@@ -204,7 +206,7 @@ type Swap = Extract<WhatIfQuestion, { type: "swap" }>;
 /** Fills in a swap's defaults: the first database, or else any component, and its most common alternative. */
 export function withSwapDefaults(design: Design, swap: Swap): Swap {
   if (swap.to !== "") return swap;
-  const databases = [...design.nodes.values()].filter(({ kind }) => kind === "relational-database").map(({ id }) => id);
+  const databases = idsOf([...design.nodes.values()].filter(({ kind }) => kind === "relational-database"));
   for (const target of swap.target === "" ? [...databases, ...design.nodes.keys()] : [swap.target]) {
     const [choice] = swapChoices(design, catalog, target);
     if (choice !== undefined) return { ...swap, target, to: choice.to };

@@ -20,7 +20,7 @@ import {
 } from "#src/editor/ui-store/open-question.ts";
 import { planSettingsSlice, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -56,7 +56,7 @@ function findBlocker(design: Design, question: WhatIfQuestion): string | null {
 export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNode {
   const session = useSessionCommands();
   const { ScenarioEditor } = usePaneSlots();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const load = useSession((state) => state.load);
   const isReadOnly = useIsReadOnly();
   const saved = design.scenarios.get(open.savedId ?? "");

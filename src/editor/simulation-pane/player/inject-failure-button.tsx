@@ -9,7 +9,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { injectFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -74,7 +74,7 @@ function listTargets(design: Design): readonly { readonly value: string; readonl
 
 function InjectionForm({ onDone }: { readonly onDone: () => void }) {
   const session = useSessionCommands();
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const targets = useMemo(() => listTargets(design), [design]);
   const [target, setTarget] = useState(() => findDefaultTarget(session));
   const [preferredChoice, setChoice] = useState<EffectChoice>("part-down");

@@ -5,7 +5,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { definedFields, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { definedFields, findById, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];
@@ -185,7 +185,7 @@ export function withChoice(
   choice: EffectChoice,
 ): ScenarioEffect | null {
   const targets = findEffectTargets(design, kindOf, choice);
-  const target = targets.find(({ id }) => id === effect.target) ?? targets[0];
+  const target = findById(targets, effect.target) ?? targets[0];
   if (effectChoices[choice].targetType !== null && target === undefined) return null;
   return { ...buildEffect(choice, target?.id, effect.forMs), ...definedFields({ atMs: effect.atMs }) };
 }

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { timeTicks } from "#src/core/util/axis-ticks.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -47,7 +48,7 @@ export function ScenarioTimeline({
   const [preview, setPreview] = useState<{ readonly index: number; readonly effect: ScenarioEffect } | null>(null);
   const effects = (scenario.effects ?? []).map((effect, index) => (preview?.index === index ? preview.effect : effect));
   const bars = layoutTimelineBars(effects, runMs);
-  const lanes = Math.max(1, ...bars.map((bar) => bar.lane + 1));
+  const lanes = maxOf(bars, (bar) => bar.lane + 1, 1);
 
   function computeDraggedEffect(event: PointerEvent): ScenarioEffect | null {
     const width = track.current?.getBoundingClientRect().width ?? 0;

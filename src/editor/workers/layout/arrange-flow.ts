@@ -3,7 +3,7 @@ import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { assignLayers } from "#src/core/design/layout/assign-layers.ts";
 import { columnGap } from "#src/core/design/node-sizes.ts";
-import { ascending, getOrCreate, groupBy, sum } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, groupBy, keyBy, maxOf, sum } from "#src/core/util/collections.ts";
 import { type Port, placeRows, type RunElk, type Segment, type Slot } from "./place-rows.ts";
 import {
   type Arc,
@@ -70,10 +70,10 @@ export async function arrangeFlow(
       .flat()
       .flatMap((item) => incoming.get(item) ?? [])
       .filter(({ source }) => portOf(source)?.slot.column === index - 1);
-    return index === 0 ? 0 : Math.max(gaps.column, ...entering.map(({ span }) => span.width));
+    return index === 0 ? 0 : maxOf(entering, ({ span }) => span.width, gaps.column);
   });
   // If the height limits the zoom, wider gaps cost nothing.
-  const height = Math.max(...[...tops.values()].map(({ slot }) => slot.y + slot.height)) - gaps.row;
+  const height = maxOf([...tops.values()], ({ slot }) => slot.y + slot.height) - gaps.row;
   const isWholeDiagram = allLinks.every(({ source, target }) => owners.has(source) && owners.has(target));
   const spare =
     isWholeDiagram && Number.isFinite(space.width)
@@ -123,7 +123,7 @@ function slotStacks(
       const isUpward = snakes || crossesIntoGroup(stack);
       if (!isUpward && stack.length > 1) bottomEnds.add(stack.at(-1));
       const inner = stack.slice(1).flatMap((item) => incoming.get(item) ?? []);
-      const gap = Math.max(gaps.row, ...inner.map(({ span }) => span.height));
+      const gap = maxOf(inner, ({ span }) => span.height, gaps.row);
       const slot = { column, height: 0, y: 0 };
       for (const item of isUpward ? stack.toReversed() : stack) {
         tops.set(item, { slot, offset: slot.height + gaps.row / 2 });
@@ -198,7 +198,7 @@ function orientLinks(
   const bySource = groupBy(links.flatMap(toArcs), ({ from }) => from);
   return {
     links,
-    arcs: [...bySource.values()].flatMap((arcs) => [...new Map(arcs.map((arc) => [arc.to, arc])).values()]),
+    arcs: [...bySource.values()].flatMap((arcs) => [...keyBy(arcs, (arc) => arc.to).values()]),
   };
 }
 

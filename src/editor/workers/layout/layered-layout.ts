@@ -17,7 +17,7 @@ import {
   tightGaps,
 } from "#src/core/design/node-sizes.ts";
 import { endpointsInLayoutOrder } from "#src/core/design/queries.ts";
-import { appendTo, descending, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, descending, groupBy, mapValues, maxOf, minBy, sumBy } from "#src/core/util/collections.ts";
 import { arrangeFlow, joinBlocks, type Link, ownersOf } from "./arrange-flow.ts";
 import { partition, type RunElk } from "./place-rows.ts";
 import type { Block, Gaps, Item } from "./plan-columns.ts";
@@ -54,7 +54,7 @@ export async function layeredLayout(
     isVertical
       ? {
           size: turnSize(block.size),
-          boxes: new Map([...block.boxes].map(([id, box]) => [id, { x: box.y, y: box.x, ...turnSize(box) }])),
+          boxes: mapValues(block.boxes, (box) => ({ x: box.y, y: box.x, ...turnSize(box) })),
         }
       : block;
   const gaps = spacing === "roomy" ? { column: columnGap, row: rowGap } : tightGaps;
@@ -109,9 +109,10 @@ export async function layeredLayout(
     const blocks: Block[] = [];
     const sets = connectedSets(items, links);
     // Leave a row for the unconnected items.
-    const reserved = Math.max(
+    const reserved = maxOf(
+      sets.flatMap((set) => (set.length === 1 ? set : [])),
+      ({ size }) => size.height + gaps.row,
       0,
-      ...sets.flatMap((set) => (set.length === 1 ? set : [])).map(({ size }) => size.height + gaps.row),
     );
     const flowSpace = { ...space, height: Math.max(Math.floor(space.height / 2), space.height - reserved) };
     for (const set of sets)
@@ -155,7 +156,7 @@ function divideSpace(
     return from && to && from !== to && !isReplication ? [[from, to] as const] : [];
   });
   const layers = assignLayers(siblings, arcs);
-  const weights = layers.map((layer) => Math.max(...layer.map(({ length }) => length - 1)));
+  const weights = layers.map((layer) => maxOf(layer, ({ length }) => length - 1));
   // Each layer gets one column, and the groups share the rest. Consecutive layers of cards can usually be stacked.
   const columns = sumBy(weights, (weight, index) => (weight === 0 && weights[index - 1] === 0 ? 0.25 : 1));
   const spareWidth = space.width + gaps.column - columns * (card.width + gaps.column);

@@ -1,5 +1,5 @@
 import type { ElkNode, ElkPort } from "elkjs/lib/elk-api.js";
-import { appendTo, ascending, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, groupBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
@@ -83,7 +83,7 @@ export async function placeRows(
   const limit = Math.max(bottom(), Math.min(maxHeight, elkHeight + extraHeight));
   const blocks = straighten(slots, byPriority, below, limit);
   // All blocks are now as high as possible. Move each toward the median of the slots that it connects to.
-  const bottomUp = blocks.toSorted(ascending((block) => -Math.max(...block.map(({ y }) => y))));
+  const bottomUp = blocks.toSorted(ascending((block) => -maxOf(block, ({ y }) => y)));
   for (const block of Array.from({ length: 6 }, () => bottomUp).flat()) {
     const members = new Set(block);
     const isExternal = ({ from, to }: Segment): boolean => members.has(from.slot) !== members.has(to.slot);

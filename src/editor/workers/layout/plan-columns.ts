@@ -1,6 +1,6 @@
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { assignLayers } from "#src/core/design/layout/assign-layers.ts";
-import { groupBy, maxBy, minBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { groupBy, maxBy, maxOf, minBy, sumBy, unique } from "#src/core/util/collections.ts";
 
 /** A finished piece of the layout. The boxes are by node ID, and relative to the piece's corner. */
 export interface Block {
@@ -51,7 +51,7 @@ export function planColumns(items: readonly Item[], arcs: readonly Arc[], space:
 }
 
 export function columnWidth(column: readonly Stack[]): number {
-  return Math.max(0, ...column.flat().map(({ size }) => size.width));
+  return maxOf(column.flat(), ({ size }) => size.width, 0);
 }
 
 export function indexesOf<Member>(groups: readonly (readonly Member[])[]): (member: Member) => number {

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { findById } from "#src/core/util/collections.ts";
 import caching from "./chapters/caching.json" with { type: "json" };
 import consistency from "./chapters/consistency.json" with { type: "json" };
 import coordination from "./chapters/coordination.json" with { type: "json" };
@@ -38,7 +39,7 @@ export const chapters: readonly Chapter[] = v.parse(v.array(chapterSchema), [
 export const guidePages: readonly GuidePage[] = chapters.flatMap(({ pages }) => pages);
 
 export function findGuidePage(id: string | null): GuidePage | undefined {
-  return guidePages.find((page) => page.id === id);
+  return findById(guidePages, id);
 }
 
 export function findPagesForKind(kind: string): readonly GuidePage[] {

@@ -1,4 +1,5 @@
 import { editDistance } from "#src/core/util/closest-match.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { singular, toTokens } from "#src/core/util/words.ts";
 import { guidePages } from "./contents.ts";
 import { claimsOf, type GuidePage } from "./page.ts";
@@ -87,9 +88,7 @@ export function searchGuide(query: string): readonly GuideHit[] {
   const hits = entries.flatMap((entry) => {
     const weights = stems.map((stem) => weightOf(entry, stem));
     if (!weights.some((weight) => weight > 0)) return [];
-    const phraseLength = Math.max(
-      ...entry.names.map((name) => (name.every((word) => stems.includes(word)) ? name.length : 0)),
-    );
+    const phraseLength = maxOf(entry.names, (name) => (name.every((word) => stems.includes(word)) ? name.length : 0));
     const matchesAllTerms = weights.every((weight) => weight >= minTopicWeight);
     const isAsTyped = matchesAllTerms && typedStems.every((stem) => stems.includes(stem));
     const match: GuideHit["match"] = !isAsTyped ? "loose" : phraseLength >= stems.length ? "named" : "about";
@@ -100,7 +99,7 @@ export function searchGuide(query: string): readonly GuideHit[] {
       score: weights.reduce((total, weight) => total + weight, 10 * phraseLength),
     };
   });
-  const best = Math.max(...hits.map(({ score }) => score));
+  const best = maxOf(hits, ({ score }) => score);
   const hasFullMatch = hits.some(({ isAbout: matchesAllTerms }) => matchesAllTerms);
   return hits
     .filter(({ isAbout: matchesAllTerms, score }) => matchesAllTerms || score >= (hasFullMatch ? best : best / 2))

@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import {
   describeExperimentEffects,
@@ -39,7 +39,7 @@ interface ExperimentsProps {
 
 /** Shows the effect of an optimization on the open design. */
 export function Experiments({ optimization, examples, fallback }: ExperimentsProps) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const hasWhatIf = useSession((state) => state.whatIfEffects.length > 0);
   const { trials: experiments, failure, isCurrent } = useExperiments(optimization);
   if (failure !== null)
@@ -120,7 +120,7 @@ function HelpfulOptimizations({
   readonly experiments: readonly OptimizationExperiment[];
   readonly isCurrent: boolean;
 }) {
-  const design = useSession((state) => state.design);
+  const design = useDesign();
   const helpful = experiments.flatMap((experiment) => (experiment.verdict === "pays" ? experiment : []));
   return (
     <section className={styles["card"]} aria-label="In this design" aria-busy={!isCurrent}>

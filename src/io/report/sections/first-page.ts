@@ -6,6 +6,7 @@ import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts"
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { describeLoadInRange, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import manifest from "../../../../package.json" with { type: "json" };
@@ -84,7 +85,7 @@ function titleBlocks({ design, report, writtenOn, whatIfEffects }: ReportContext
   ];
   return [
     heading(1, design.name, "top"),
-    lead("subtitle", subtitle.filter((content) => content !== "").join(" · ")),
+    lead("subtitle", joinNonEmpty(subtitle, " · ")),
     ...text(truncateToWidth(summary.trim().replace(/\s+/g, " "), { size: fontSizes.body }, 2.8 * textArea.width)),
     ...(whatIfEffects.length === 0
       ? []

@@ -21,7 +21,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isSinglePoint } from "#src/core/risks/listed-risks.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { digitsAgainst } from "#src/core/util/precision.ts";
@@ -124,9 +124,7 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report" |
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
     text: formatOutcome(design, report, formatLoad(report)),
-    detail: [doubt, describeGuessedRoutes(design, report), describeFirstLimit(context), omitted]
-      .filter(Boolean)
-      .join(" "),
+    detail: joinNonEmpty([doubt, describeGuessedRoutes(design, report), describeFirstLimit(context), omitted], " "),
     ...singlePointWarning(context),
   };
 }

@@ -9,7 +9,7 @@ import {
 } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, idsOf } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { familyName } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, caption } from "../document.ts";
@@ -50,7 +50,7 @@ export function componentCostTable({ design, report }: Context): Blocks {
       Component: {
         text: all.length === 1 ? name : `${name} (each)`,
         note,
-        [of === "node" ? "nodes" : "edges"]: all.map((element) => element.id),
+        [of === "node" ? "nodes" : "edges"]: idsOf(all),
       },
       ...costColumns(report.cost, monthlyCost, {
         of: of === "node" ? "component-cost" : "edge-cost",
