@@ -71,7 +71,8 @@ export default defineConfig({
     modulePreload: {
       polyfill: false,
       // Preloading adds elements to the document, and a worker has none.
-      resolveDependencies: (_file, dependencies, { hostId }) => (hostId.includes(".worker-") ? [] : dependencies),
+      resolveDependencies: (_file, dependencies, { hostId }) =>
+        /\.worker-|\/run-background-analysis-/.test(hostId) ? [] : dependencies,
     },
     assetsInlineLimit: 0,
     target: "es2022",
