@@ -29,7 +29,7 @@ export interface RemedyText {
   readonly node: string;
   /** An imperative phrase, such as "Add a cache in front of Orders". */
   readonly title: string;
-  /** What gets worse or harder, as one or two sentences. Empty if nothing does. */
+  /** The drawback, as one or two sentences. Empty if there is none. */
   readonly tradeOff: string;
   /** Values that the remedy assumes, such as "The cache of Orders has a hit ratio of 80%." */
   readonly assumptions: readonly string[];
