@@ -114,6 +114,6 @@ test("a step names the components that grow and the machines that change, and th
   writeFileSync(file, "users writes 40/s -> api x2 -> stripe\nvisitors 150/s -> site x2 on e2-small");
   const { stdout } = plimsoll("plan", file, "--steps", "--load", "20");
   const text = stdout.replace(/\s+/g, " ");
-  expect(text).toMatch(/with 1 change and more capacity for \d other components?,/);
-  expect(text).toMatch(/As load grows, add instances to .*Site.*; resize Site to n2-standard-4/);
+  expect(text).toMatch(/with 3 changes,/);
+  expect(text).toMatch(/Move Site to n2-standard-2.*As load grows, add instances to Site/);
 });
