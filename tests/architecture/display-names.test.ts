@@ -17,7 +17,7 @@ const checkedFolders = [
     "editing",
     "planning",
     "risks",
-    "sizing",
+    "remedies",
     "transient",
     "what-if",
   ].map((folder) => `src/core/${folder}/`),

@@ -5,7 +5,7 @@ import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
 import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
 import { configuredReplicas } from "#src/core/component-api/replication.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget, maxSkew, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { instancesFor } from "#src/core/remedies/add-instances.ts";
 import { readersFor } from "#src/core/remedies/database-remedies.ts";
 import { updateNode } from "#src/core/remedies/graph-edits.ts";
@@ -15,7 +15,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, getOrCreate } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
@@ -92,8 +92,12 @@ export function instancesOf({ compiled }: Variant, id: string): number {
   return compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1;
 }
 
+/** An SLO can take several times a small count. */
+const minPlausibleCount = 25;
+
 /** Returns a sizer whose only remedy is more instances. */
 function instanceSizer({ today, catalog, scalable, maxUtilization }: InstanceProblem): Sizer {
+  const firstCounts = new Map<string, number>();
   return {
     given: today.design,
     target: maxUtilization,
@@ -111,7 +115,9 @@ function instanceSizer({ today, catalog, scalable, maxUtilization }: InstancePro
         node.kind.role === "replica"
           ? { count: readersFor(context, node, need), remaining: 0 }
           : instancesFor(context, node, need);
-      const instances = Math.min(count, maxInstances);
+      // Far beyond the first estimate, a serial limit or a blocked callee is the problem, not the count.
+      const plausible = maxSkew * getOrCreate(firstCounts, need.node, () => Math.max(count, minPlausibleCount));
+      const instances = Math.min(count, maxInstances, plausible);
       const helps = remaining < 1 && Number.isFinite(count) && instances > Number(node.serving?.instances);
       return helps ? [context.setting(node, { type: "instances", title: "" }, { instances })] : [];
     },
