@@ -25,7 +25,9 @@ const cases = bySize({
 test.each(cases)(
   "risks, a spike, the plan, and the guide offer the same fix for the busiest database of $id",
   ({ open }) => {
-    const today = unwrap(variantOrProblems({ design: open(), catalog }, {}, 1));
+    // A guessed machine would grow with the load instead of becoming overloaded.
+    const drawn = { ...open(), usesDefaultMachines: true } as const;
+    const today = unwrap(variantOrProblems({ design: drawn, catalog }, {}, 1));
     const databases = today.compiled.resolved.nodes.filter((node) => isDatabase(node) && node.quotas === undefined);
     const [busiest] = today
       .loads()
@@ -35,7 +37,7 @@ test.each(cases)(
     const { id } = busiest;
     const load = Math.max(1.1, 1.3 / busiest.demandUtilization);
     // Callers that keep up let the whole load reach the database.
-    const { sizingLoad: _load, ...design } = withAutoSizes({ ...open(), sizingLoad: load }, catalog);
+    const { sizingLoad: _load, ...design } = withAutoSizes({ ...drawn, sizingLoad: load }, catalog);
     const changeOf = (edit: DesignEdit | undefined) => edit?.nodeSettings?.[id];
 
     const { applied } = runToEnd(fitLoad(planSizer(design, catalog, 0.3, load), { design, applied: [] }, load, false));
