@@ -79,7 +79,7 @@ describe("the disk and network limits", () => {
         { ratePerSecond: 6000 },
       );
     expect(nodeOf(withFix())).toMatchObject({ saturated: true, limitingResource: "Disk IOPS" });
-    const fix = reportOf(withFix()).report.risks.find(({ prevention }) => prevention.includes("IOPS"))?.fix;
+    const fix = reportOf(withFix()).report.risks.find(({ rule }) => rule === "structure.saturated")?.fix;
     expect(fix?.title).toMatch(title);
     expect(nodeOf(withFix(fix?.edit.nodeSettings?.["it"])).utilization).toBeLessThanOrEqual(0.7);
   });

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { canvasTables } from "#src/core/design/document.ts";
+import { canvasTables } from "#src/core/design/queries.ts";
 import { compareMetrics } from "./compare-metrics.ts";
 import type { VersionPair } from "./compared-version.ts";
 import { buildComparisonHeadline, type ComparisonHeadline, type NodeChangeCounts } from "./comparison-headline.ts";

@@ -2,9 +2,10 @@ import { definedFields, idsOf, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
 import type { Design, RecordOf, Requirements, Table, TableName } from "./document.ts";
-import { forEachTable, tableNames } from "./document.ts";
+import { tableNames } from "./document.ts";
 import { mergeChangedFields } from "./merge-changed-fields.ts";
 import { type Prices, pricesField } from "./prices.ts";
+import { forEachTable } from "./queries.ts";
 
 /** A changed record. `before` is absent if the record was added, and `after` is absent if it was removed. */
 export interface RecordChange<Item> {

@@ -362,15 +362,7 @@ export const tableNames = [
 ] as const;
 export type TableName = (typeof tableNames)[number];
 
-/** These tables share one set of IDs. */
-export const canvasTables: readonly TableName[] = ["nodes", "edges", "annotations"];
-
 export type RecordOf<Name extends TableName> = Design[Name] extends Table<infer Item> ? Item : never;
-
-/** Returns an object with one value for each table, in file order. */
-export function forEachTable<Value>(valueOfTable: (name: TableName) => Value): Record<TableName, Value> {
-  return Object.fromEntries(tableNames.map((name) => [name, valueOfTable(name)])) as Record<TableName, Value>;
-}
 
 /** The reason that a command or file was rejected. `path` is a JSON path such as `$.nodes[2].settings.hitRatio`. */
 export interface Problem {
@@ -397,13 +389,7 @@ export interface Problem {
 }
 
 /** A warning about nonstandard but unambiguous input that the parser corrected. */
-export interface ParseWarning {
-  readonly path: string;
-  readonly message: string;
-  /** One-based position in the source text, if known. */
-  readonly line?: number;
-  readonly column?: number;
-}
+export type ParseWarning = Pick<Problem, "path" | "message" | "line" | "column">;
 
 /** A pure function that applies a user action and returns a new design or one error. */
 export type Command<Args> = (

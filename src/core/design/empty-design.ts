@@ -1,5 +1,5 @@
 import type { Design } from "./document.ts";
-import { forEachTable } from "./document.ts";
+import { forEachTable } from "./queries.ts";
 
 export const defaultDesignName = "Untitled design";
 

@@ -1,6 +1,7 @@
 import { groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position } from "./document.ts";
+import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position, TableName } from "./document.ts";
+import { tableNames } from "./document.ts";
 import { offsetBetween, zeroPoint } from "./geometry/box.ts";
 
 /** Returns a container's direct children in file order. Pass null for the top level. */
@@ -144,4 +145,12 @@ export function connectedNodeIds(design: Design, id: string): ReadonlySet<string
     ...edgesFrom(design, id).map(({ target }) => target),
     ...edgesTo(design, id).map(({ source }) => source),
   ]);
+}
+
+/** These tables share one set of IDs. */
+export const canvasTables: readonly TableName[] = ["nodes", "edges", "annotations"];
+
+/** Returns an object with one value for each table, in file order. */
+export function forEachTable<Value>(valueOfTable: (name: TableName) => Value): Record<TableName, Value> {
+  return Object.fromEntries(tableNames.map((name) => [name, valueOfTable(name)])) as Record<TableName, Value>;
 }

@@ -11,10 +11,10 @@ import {
   scenarioSchema,
 } from "../design-schema.ts";
 import type { Design, DesignNode, RecordOf, Table, TableName } from "../document.ts";
-import { canvasTables } from "../document.ts";
 import { type Path, quote, type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
 import { isOnCanvas } from "../ids.ts";
 import { limits } from "../limits.ts";
+import { canvasTables } from "../queries.ts";
 import type { CommandResult } from "./command-result.ts";
 import { applyIfValid, checkRecord, put, recordPath, rejectUnknownId, withField, without } from "./command-result.ts";
 

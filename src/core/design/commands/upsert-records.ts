@@ -1,12 +1,12 @@
 import { pricesSchema } from "../design-schema.ts";
 import type { Annotation, Command, Design, DesignEdge, DesignNode, Journey, Table } from "../document.ts";
-import { canvasTables } from "../document.ts";
 import { checkId } from "../file/check-id.ts";
 import { checkArrivals } from "../file/check-references.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
+import { canvasTables } from "../queries.ts";
 import { requirementsSchema } from "../requirements.ts";
 import { applyIfValid, checkRecord } from "./command-result.ts";
 import type { Identified, ParsedRecord } from "./edit-record.ts";

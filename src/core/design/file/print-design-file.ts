@@ -2,9 +2,9 @@ import { nonEmpty } from "#src/core/util/collections.ts";
 import { metadataField } from "../design-metadata.ts";
 import { currentVersion, designFileSchema } from "../design-schema.ts";
 import type { Design, JsonValue } from "../document.ts";
-import { forEachTable } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { pricesField } from "../prices.ts";
+import { forEachTable } from "../queries.ts";
 import { canonicalize } from "./canonical.ts";
 import { printJson } from "./print-json.ts";
 
