@@ -115,11 +115,13 @@ describe("fixes in the JSON", () => {
   it("are marked as unchecked after the budget runs out", () => {
     const state = stateOf(sketch("users 100/s -> nginx x1 -> api x1"));
     const size = state.design.nodes.size + state.design.edges.size;
-    const { risks } = withOfferedFixes(state.report, offeredFixes(state, state.report, 2 * size));
-    expect(sectionsOf(openRisks(risks)).singlePoints).toMatchObject([
-      { fix: { title: expect.any(String) } },
-      { fix: null, hasUncheckedFix: true },
-    ]);
+    const singlePointsWithin = (maxSize: number) =>
+      sectionsOf(openRisks(withOfferedFixes(state.report, offeredFixes(state, state.report, maxSize)).risks))
+        .singlePoints;
+    const [checked, unchecked] = [{ fix: { title: expect.any(String) } }, { fix: null, hasUncheckedFix: true }];
+    // One variant verifies the same fix for both components.
+    expect(singlePointsWithin(2 * size)).toMatchObject([checked, checked]);
+    expect(singlePointsWithin(2 * size - 1)).toMatchObject([unchecked, unchecked]);
   });
 });
 
