@@ -102,7 +102,6 @@ export const layers: readonly Layer[] = [
     name: "workers",
     files: /^src\/editor\/(workers(?:\/[^/]+)?)\//,
     mayImport: [...coreAndIo, "session", "worker-client"],
-    packages: ["valibot"],
     modulePackages: { "workers/layout": ["elkjs"], "workers/animation": ["gifenc"] },
     hasIsolatedModules: true,
   },

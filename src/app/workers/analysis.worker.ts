@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
-import { parseAnalysisMessage } from "#src/editor/workers/analysis-protocol.ts";
 import type { BackgroundAnalysisMessage } from "#src/editor/workers/background-analysis-engine.ts";
 
 /**
@@ -43,7 +42,5 @@ self.onmessage = (event: MessageEvent) => {
     loadAndRun(event.data).catch(reportError);
     return;
   }
-  const message = parseAnalysisMessage(event.data);
-  if (message === null) throw new Error("The analysis worker received an unknown message");
-  receive(message).catch(reportError);
+  receive(event.data).catch(reportError);
 };

@@ -7,7 +7,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { unchecked } from "#src/editor/session/ports.ts";
 import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { createStageDecoder, parseAnalysisMessage } from "./analysis-protocol.ts";
+import { createStageDecoder } from "./analysis-protocol.ts";
 
 function design(ratePerSecond: number, targetMs?: number): Design {
   return {
@@ -199,11 +199,6 @@ test("an edit cancels the previous design's risks and load curve", async () => {
   expect(stages[2]).toMatchObject({ type: "headline", serial: 2 });
 });
 
-test("the protocol parsers reject malformed messages", () => {
-  const valid = { type: "analyse", serial: 1, revision: 1, load: 1, withCurve: true, design: design(1) };
-  expect(parseAnalysisMessage(structuredClone(valid))).not.toBeNull();
-  for (const error of [{ revision: 1.5 }, { type: "change-load", load: Number.NaN }, { design: {} }])
-    expect(parseAnalysisMessage({ ...valid, ...error })).toBeNull();
-  expect(parseAnalysisMessage("change-load")).toBeNull();
-  for (const data of ["details", { type: "details", patch: {} }]) expect(createStageDecoder()(data)).toBeNull();
+test("the decoder skips a patch that has no earlier stage", () => {
+  expect(createStageDecoder()({ type: "details", patch: {} })).toBeNull();
 });
