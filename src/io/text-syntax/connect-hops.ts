@@ -161,13 +161,13 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
     if (!reached.has(target)) continue;
     // Resolving the whole design for each hop would take quadratic time.
     const nodes = [...inferred.nodes.values()].filter((node) => reached.has(node.id));
-    const reachedPart: Design = {
+    const subgraph: Design = {
       ...inferred,
       nodes: indexById(nodes.flatMap((node) => [...containersOf(inferred.nodes, node), node])),
       edges: indexById([...inferred.edges.values()].filter((edge) => reached.has(edge.source) && isOther(edge))),
       journeys: indexById([...inferred.journeys.values()].filter((journey) => reached.has(journey.source))),
     };
-    if (passThroughPath(reachedPart, source, target) !== null) missing.delete(id);
+    if (passThroughPath(subgraph, source, target) !== null) missing.delete(id);
   }
   return [...missing.values()];
 }

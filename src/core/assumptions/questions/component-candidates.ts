@@ -24,14 +24,14 @@ export function componentCandidates(
   inputs: readonly RankedInput[],
 ): readonly Candidate[] {
   return [
-    ...tryGuesses(state, isAsked).flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
+    ...tryGuesses(state, needsTrials).flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
     ...state.analysis.compiled.resolved.nodes.flatMap((node) => hitRatioCandidate(state, estimator, node) ?? []),
     ...inputs.flatMap((input) => capacityCandidate(state, input) ?? []),
   ];
 }
 
 /** Calls and hit ratios have their own questions, which need no trial, and a product's name is no open decision. */
-function isAsked({ type, values }: Guess): boolean {
+function needsTrials({ type, values }: Guess): boolean {
   return !["connection", "targets", "product"].includes(type) && !("hitRatio" in values);
 }
 
