@@ -43,7 +43,14 @@ function textsOf(value: unknown): readonly string[] {
     "anchors",
     "data",
     "page",
+    "toneLabel",
+    "metric",
+    "metricTitle",
+    "nodes",
+    "edges",
   ];
+  // A table's label is its name for screen readers in the editor.
+  if (value instanceof Object && "columns" in value) hiddenKeys.push("label");
   return Object.entries(value ?? {}).flatMap(([key, inner]) => (hiddenKeys.includes(key) ? [] : textsOf(inner)));
 }
 
