@@ -1,5 +1,6 @@
 import { ChevronDown } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
+import { journeyName } from "#src/core/design/names.ts";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
@@ -65,8 +66,11 @@ export function StepItem({ step, index, isCurrent }: StepItemProps) {
           <BlockView
             blocks={factList({
               Changes: text.changes,
-              Sizes: [text.sizes.join("; ") || null],
-              "p99 latency": [text.p99 && `${text.p99} at ${formatMultiple(step.toLoad)}`],
+              Sizes: text.sizes,
+              "p99 latency": [
+                text.p99 &&
+                  `${text.p99} for ${journeyName(step.design, step.slowestJourney ?? "")} at ${formatMultiple(step.toLoad)}`,
+              ],
               Budget: [text.overBudget],
               "Trade-off": text.tradeOffs,
               Assumes: text.assumptions,

@@ -91,7 +91,8 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
     const step = view.steps[stepIndex];
     if (step === undefined || sizing !== null || (preview?.load === load && preview.stepIndex === stepIndex)) return;
     if (load >= step.toLoad) {
-      show(view, stepIndex, load, { ...step, load: step.toLoad });
+      // The step's own design has its auto counts as minimums, which would stay at a lower load.
+      show(view, stepIndex, load, { ...step, design: step.drafts?.end ?? step.design, load: step.toLoad });
       return;
     }
     session.startBackgroundAnalysis({ type: "sizedStep", plan: view.plan, load });
