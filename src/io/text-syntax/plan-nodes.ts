@@ -4,6 +4,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { appendTo, keyBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import { callFactKeys } from "./facts/fact-meanings.ts";
@@ -33,8 +34,17 @@ export function planNodes(
   const ids: string[] = [];
   const mentions = new Map<string, ParsedNode[]>();
   const presets = new Map<string, Settings>();
-  for (const component of withGroupReferences(nodes, draft)) {
-    const { id, preset } = planNode(component, ids[component.parentIndex ?? -1] ?? null, draft, nameIndex, warn);
+  for (const [index, component] of withGroupReferences(nodes, draft).entries()) {
+    const plan = (parsed: ParsedNode) =>
+      planNode(parsed, ids[parsed.parentIndex ?? -1] ?? null, draft, nameIndex, warn);
+    let { id, preset } = plan(component);
+    // Paths belong to clients, so a second rate on another path needs its own client.
+    const isOtherPath = (earlier: ParsedNode): boolean =>
+      replacesRate(earlier, component) && haveDifferentChains({ nodes, arrows }, nodes.indexOf(earlier), index);
+    if (!draft.before.nodes.has(id) && mentions.get(id)?.some(isOtherPath)) {
+      ({ id, preset } = plan({ ...component, isForcedNew: true }));
+      warn({ at: component.at, text: "This rate has its own path, so it gets a separate client.", isNote: true });
+    }
     if (draft.nodes.size - draft.before.nodes.size > maxNewNodes)
       return { ids, truncatedAt: component.at, finish: () => {} };
     ids.push(id);
@@ -94,17 +104,31 @@ const isAmount = ([key, value]: readonly [string, unknown]): boolean =>
 /** These amounts can describe one call, so they can differ between mentions. */
 const callAmounts: ReadonlySet<string> = new Set(["percentage", "timeoutMs", "retries"]);
 
+function replacesRate(earlier: ParsedNode, { rates = [] }: ParsedNode): boolean {
+  return rates.some(({ operation, perSecond }) =>
+    earlier.rates?.some((rate) => rate.operation === operation && rate.perSecond !== perSecond),
+  );
+}
+
+function haveDifferentChains({ nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">, ...starts: number[]): boolean {
+  const targetsOf = (index: number): number[] =>
+    arrows
+      .filter(({ from, journey }) => !journey && from?.some(({ nodeIndex }) => nodeIndex === index))
+      .flatMap(({ to }) => to?.map(({ nodeIndex }) => nodeIndex) ?? []);
+  const [first, second] = starts.map((start) =>
+    [...reachableFrom(targetsOf(start), targetsOf)].map((index) => normalizeForSearch(nodes[index]?.name ?? "")).join(),
+  );
+  return first !== "" && second !== "" && first !== second;
+}
+
 function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: (warning: ParseWarning) => void): ParsedNode {
   const before = new Map<string, unknown>(Object.entries(earlier));
   const amounts = Object.entries(later).filter(isAmount);
-  const replacesRate = later.rates?.some(({ operation, perSecond }) =>
-    earlier.rates?.some((rate) => rate.operation === operation && rate.perSecond !== perSecond),
-  );
   const replacesFact = later.facts?.some(({ key, value }) =>
     earlier.facts?.some((fact) => fact.key === key && fact.value !== value && !callFactKeys.includes(key)),
   );
   if (
-    replacesRate ||
+    replacesRate(earlier, later) ||
     replacesFact ||
     amounts.some(([key, value]) => !callAmounts.has(key) && (before.get(key) ?? value) !== value)
   )

@@ -20,6 +20,12 @@ it("sends each client to the service in its own line, in any order and after an 
     expect(arrivals(each)).toMatchObject({ scans: 100, kafka: 100, tracking: 500 });
 });
 
+it("keeps both rates of a client that starts two different chains", () => {
+  const text = "buyers reads 2200/s -> lb -> listings\nbuyers reads 500/s -> lb -> search api";
+  expect(arrivals(text)).toMatchObject({ listings: 2200, "search-api": 500 });
+  expect(arrivals("buyers 100/s -> api\nbuyers 200/s -> api")).toEqual({ api: 200 });
+});
+
 it("shares a service that no client's line names", () => {
   const text = "staff reads 100/s -> gateway -> a\nguests reads 500/s -> gateway -> tracking\ngateway -> help";
   expect(arrivals(text)).toMatchObject({ a: 50, tracking: 250, help: 300 });
