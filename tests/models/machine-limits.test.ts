@@ -79,8 +79,10 @@ describe("the disk and network limits", () => {
         { ratePerSecond: 6000 },
       );
     expect(nodeOf(withFix())).toMatchObject({ saturated: true, limitingResource: "Disk IOPS" });
-    const fix = reportOf(withFix()).report.risks.find(({ rule }) => rule === "structure.saturated")?.fix;
+    const { fix, prevention } =
+      reportOf(withFix()).report.risks.find(({ rule }) => rule === "structure.saturated") ?? {};
     expect(fix?.title).toMatch(title);
+    expect(prevention).toContain("disk");
     expect(nodeOf(withFix(fix?.edit.nodeSettings?.["it"])).utilization).toBeLessThanOrEqual(0.7);
   });
 

@@ -11,7 +11,7 @@ import { countAtTarget, maxSkew, recommendInstances } from "#src/core/engine/siz
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
-import { hasSinglePrimary, hasTopology, holdsData, isElastic, isUsageBilled } from "./data-access.ts";
+import { hasSinglePrimary, hasTopology, holdsData, isElastic, isUsageBilled, replicatesItself } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
 import { isMetered } from "./machine-size.ts";
 import type { Need, Remedy } from "./remedy.ts";
@@ -31,7 +31,7 @@ export function instancesFor(
   // Clients route by key, so a cache grows by a primary and its replicas at a time.
   const unit = node.kind.role === "cache" ? Number(node.settings["copies"] ?? 1) : 1;
   // Three nodes are the fewest that can elect a leader.
-  const min = node.kind.id === "search-index" ? 3 : 1;
+  const min = replicatesItself(node) ? 3 : 1;
   const needed = Math.max(min, instances + 1, given ?? fleet.recommend(utilization, instances, target));
   const count = Math.min(unit * Math.ceil(needed / unit), maximumOf(node, "instances"));
   const busiestOf = (total: number): number => {
@@ -87,7 +87,8 @@ function effortOf(node: ResolvedNode): Pick<Remedy, "type" | "tradeOff"> {
   if (isMetered(node) || isUsageBilled(node))
     return { type: "quota", tradeOff: "Confirm its real limit with the vendor. Passing a hard limit is a migration." };
   if (holdsData(node))
-    return hasTopology(node) || Number(serving?.instances) <= Number(settings["copies"] ?? 1)
+    return hasTopology(node) ||
+      (!replicatesItself(node) && Number(serving?.instances) <= Number(settings["copies"] ?? 1))
       ? {
           type: hasTopology(node) ? "shards" : "scale-out",
           tradeOff:
@@ -122,7 +123,7 @@ function withPartitions(
   const own = serving?.autoscaling ? { maxInstances: count } : isAutoSized(node, kind) ? {} : { instances: count };
   return {
     ...split,
-    title: `${split.title}, for ${formatCount(count)} instances of ${context.nameOf(consumer)}`,
+    title: `${split.title}, for more instances of ${context.nameOf(consumer)}`,
     remaining: Math.max(split.remaining, Math.min(shares.length, instances) / count),
     slack: Math.max(1, (shares.length * skewAt(instances)) / instances),
     apply: (design) => split.apply(updateNode(design, node.id, own)),
@@ -153,6 +154,7 @@ export function repartition(
     title: `Split ${joinWithAnd(streams.map((each) => context.nameOf(each)))} into ${formatCount(partitions)} partitions${partitions > tier ? " on a higher tier" : ""}`,
     tradeOff: "New partitions remap keys, which breaks their order until consumers catch up. They can't be removed.",
     assumptions: [],
+    size: partitions,
     remaining: partitions > Number(stream.settings["partitions"]) ? 1 / partitions : 1,
     apply: (design) => streams.reduce(split, design),
   };
@@ -183,6 +185,7 @@ export function addRedundancy(context: RemedyContext, node: ResolvedNode): Remed
 export function standbyFor(context: RemedyContext, { type, node: id }: Remedy): Remedy | null {
   const node = context.node(id);
   const hasReplica = replicasOf(context.compiled.resolved, node).length > 0;
-  const isExposed = node.kind.role === "store" && node.settings["standbys"] === 0 && !hasReplica;
+  const isExposed =
+    node.kind.role === "store" && node.settings["standbys"] === 0 && !hasReplica && !replicatesItself(node);
   return isExposed && (type === "larger-machine" || type === "shards") ? addRedundancy(context, node) : null;
 }

@@ -19,6 +19,11 @@ export function isQueried({ kind }: ResolvedNode): boolean {
   return ["search-index", "time-series-database", "data-warehouse"].includes(kind.id);
 }
 
+/** Whether a data store becomes a replicated cluster if you add nodes. */
+export function replicatesItself({ kind }: ResolvedNode): boolean {
+  return kind.id === "search-index";
+}
+
 /** Whether adding instances moves data between them. */
 export function holdsData({ kind }: ResolvedNode): boolean {
   return ["store", "replica", "broker"].includes(kind.role) || kind.id === "cache";

@@ -6,7 +6,7 @@ import { maxShards } from "#src/core/component-api/sharding.ts";
 import { countAtTarget, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
-import { accessEdges, hasSinglePrimary, hasTopology } from "./data-access.ts";
+import { accessEdges, hasSinglePrimary, hasTopology, isSingleThreaded } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
 import { excessOf, type Need, type Offer, type Remedy } from "./remedy.ts";
 import { isEventual, isRead, journeysOf, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
@@ -102,6 +102,43 @@ export function addReplicas(context: RemedyContext, node: ResolvedNode, need: Ne
         (design, reader) => updateNode(design, reader.node.id, { ownWritesVisible: true }),
         updateNode(usesIdle ? original : added.apply(original), node.node.id, { readFrom: "both" }),
       ),
+  };
+}
+
+export function readFractionAt(context: RemedyContext, node: ResolvedNode): number {
+  const flows = context.flowsAt(node);
+  return recordsPerSecond(flows.filter(isRead)) / recordsPerSecond(flows);
+}
+
+/** Replicates an unsharded, single-threaded cache, if that alone meets the need. Unlike shards, replicas split a hot key. */
+export function replicateCache(
+  context: RemedyContext,
+  node: ResolvedNode,
+  { utilization, target }: Need,
+): Remedy | null {
+  const { instances, copies, memoryBytes, ramBytes } = node.settings;
+  const isStaleSafe = journeysOf(context.flowsAt(node).filter(isRead)).every(isEventual);
+  if (node.kind.id !== "cache" || instances !== copies || !isSingleThreaded(node) || !isStaleSafe) return null;
+  const reads = readFractionAt(context, node);
+  const loadWith = (count: number): number => 1 - reads + reads / count;
+  const total = utilization / loadWith(Number(copies));
+  const repeated = total * (1 - reads);
+  if (!(repeated < target)) return null;
+  const count = recommendInstances(total * reads, { ...context.fleetOf(node), target, repeated });
+  if (count > 1 + maxAddedReplicas) return null;
+  const title = `Run ${formatUnits(count - 1, "read replica")} of ${context.nameOf(node)}`;
+  const growth = count / Number(copies);
+  // The memory is a total, unless it follows from each instance's RAM.
+  const isDerived = ramBytes !== undefined && node.node.settings?.["memoryBytes"] === undefined;
+  const memory = isDerived ? {} : { memoryBytes: Number(memoryBytes) * growth };
+  return {
+    ...context.setting(
+      node,
+      { type: "read-replicas", title, tradeOff: replicaTradeOff },
+      { instances: count, copies: count, ...memory },
+      growth,
+    ),
+    remaining: loadWith(count) / loadWith(Number(copies)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
@@ -7,7 +8,7 @@ import { type Machine, machinesOfFamily } from "#src/core/component-api/deployme
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, indexById, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isSelfManaged, isSingleThreaded, isUsageBilled } from "./data-access.ts";
@@ -37,11 +38,6 @@ export function machineOfSize(node: ResolvedNode, vcpus: number): Machine | unde
   return namedMachines(node).find((machine) => sustainedCpus(machine) >= vcpus);
 }
 
-/** Returns "db.r6g.4xlarge" or "16 vCPUs". */
-export function formatMachineSize(node: ResolvedNode, vcpus: number = currentMachineSize(node)): string {
-  return machineOfSize(node, vcpus)?.id ?? `${vcpus} vCPUs`;
-}
-
 /** Returns the vCPUs that an instance sustains, or the cores of a shared machine. 0 if the node has neither. */
 export function currentMachineSize(node: ResolvedNode): number {
   const [machine] = namedMachines(node);
@@ -65,12 +61,16 @@ export function isMetered(node: ResolvedNode): boolean {
   return isUsageBilled(node) || (currentMachineSize(node) === 0 && !isSelfManaged(node));
 }
 
-/** Moves a node to the smallest machine with `factor` times its vCPUs that doesn't burst, or else to the largest. */
+/** Moves a node to the smallest machine with `factor` times its capacity that doesn't burst, or else to the largest. */
 export function resize(context: RemedyContext, node: ResolvedNode, factor: number, maxVcpus = Infinity): Remedy | null {
   const current = currentMachineSize(node);
   const sizes = machineSizes(node).filter((size) => size > current && size <= maxVcpus);
-  const vcpus =
-    sizes.find((size) => size >= current * factor && (machineOfSize(node, size)?.baseline ?? 1) === 1) ?? sizes.at(-1);
+  const enough = sizes.filter((size) => size >= current * factor && (machineOfSize(node, size)?.baseline ?? 1) === 1);
+  const { slowdown = 1, rates = [] } = context.compiled.machineLimits?.get(node.index) ?? {};
+  const limit = slowdown > 1 ? rates.find(({ relativeUse }) => relativeUse >= slowdown) : undefined;
+  const remainingAt = (size: number): number =>
+    (current / size) * (limit ? slowdownAt(context, node, size) / slowdown : 1);
+  const vcpus = enough.find((size) => remainingAt(size) * factor <= 1) ?? enough[0] ?? sizes.at(-1);
   if (vcpus === undefined) return null;
   // A replica applies every write and can be promoted, so it grows with its primary.
   const replicas = replicasOf(context.compiled.resolved, node).filter((each) => machineSizes(each).includes(vcpus));
@@ -85,12 +85,19 @@ export function resize(context: RemedyContext, node: ResolvedNode, factor: numbe
   return {
     type: "larger-machine",
     node: node.node.id,
-    title: `Move ${context.nameOf(node)} to ${formatMachineSize(node, vcpus)}`,
-    tradeOff: "Resizing needs a restart or a failover.",
-    assumptions: ["Capacity grows in proportion to vCPUs, with no disk or lock bottleneck."],
-    remaining: current / vcpus,
+    title: `Move ${context.nameOf(node)} to ${machineOfSize(node, vcpus)?.id ?? `${vcpus} vCPUs`}`,
+    tradeOff: `${limit ? `The limit is the ${limit.resource === "network" ? "network" : "disk"}, not the CPU. ` : ""}Resizing needs a restart or a failover.`,
+    assumptions: limit ? [] : ["Capacity grows in proportion to vCPUs, with no disk or lock bottleneck."],
+    remaining: remainingAt(vcpus),
     apply: (design) => [node, ...replicas].reduce(move, design),
   };
+}
+
+/** A machine's disk and network don't grow in proportion to its vCPUs, and its memory saves disk reads. */
+function slowdownAt({ design, compiled }: RemedyContext, node: ResolvedNode, vcpus: number): number {
+  const catalog = indexById(compiled.resolved.nodes.map(({ kind }) => kind));
+  const resized = compileDesign(updateNode(design, node.node.id, machineSettingsFor(node, vcpus)), catalog);
+  return resized.ok ? (resized.value.machineLimits?.get(node.index)?.slowdown ?? 1) : Number.POSITIVE_INFINITY;
 }
 
 function canScaleUp(resolved: ResolvedNode): boolean {

@@ -6,10 +6,26 @@ import { addCache } from "./add-cache.ts";
 import { addCdn } from "./add-cdn.ts";
 import { addInstances, instancesFor } from "./add-instances.ts";
 import { addPooler } from "./add-pooler.ts";
-import { hasTopology, holdsData, isDatabase, isQueried, isSelfManaged, isVendorLimit } from "./data-access.ts";
-import { addIops, addReplicas, addShards, servesReadsFromReplicas, spreadKeys } from "./database-remedies.ts";
+import {
+  hasTopology,
+  holdsData,
+  isDatabase,
+  isQueried,
+  isSelfManaged,
+  isVendorLimit,
+  replicatesItself,
+} from "./data-access.ts";
+import {
+  addIops,
+  addReplicas,
+  addShards,
+  readFractionAt,
+  replicateCache,
+  servesReadsFromReplicas,
+  spreadKeys,
+} from "./database-remedies.ts";
 import { batchWrites } from "./defer-writes.ts";
-import { isBurstable, resize } from "./machine-size.ts";
+import { currentMachineSize, isBurstable, resize } from "./machine-size.ts";
 import {
   addUnits,
   enlargePool,
@@ -31,25 +47,20 @@ const smallCluster = { nodes: 24, vcpus: 32 };
 /** Estimate. More burstable instances than this cost more than machines that sustain their load. */
 const maxBurstableInstances = 4;
 
-/** Lists the remedies that relieve a resource, from the least disruptive to the most. It solves nothing. */
-export function* remediesFor(context: RemedyContext, need: Need): Generator<Remedy, void, undefined> {
-  const enough = Math.max(usefulFraction, (1 + rounding) / excessOf(need));
-  for (const offer of offersFor(context, context.node(need.node), need)) {
-    if (!isRemedy(offer) || !(offer.remaining < 1 && offer.remaining <= enough)) continue;
-    const { settings } = offer.apply(context.design).nodes.get(offer.node) ?? {};
-    // A higher minimum conflicts only with the count that auto-sizing chose for the analyzed copy.
-    if (settings?.["minInstances"] !== undefined || context.node(offer.node).kind.check(settings).length === 0)
-      yield offer;
-  }
-}
-
-/** Returns the least disruptive remedy that works and that the caller allows. */
+/** Returns the least disruptive remedy that works and that the caller allows. It solves nothing. */
 export function firstRemedy(
   context: RemedyContext,
   need: Need,
   isAllowed: (remedy: Remedy) => boolean = () => true,
 ): Remedy | null {
-  for (const remedy of remediesFor(context, need)) if (isAllowed(remedy)) return remedy;
+  const enough = Math.max(usefulFraction, (1 + rounding) / excessOf(need));
+  for (const offer of offersFor(context, context.node(need.node), need)) {
+    if (!isRemedy(offer) || !(offer.remaining < 1 && offer.remaining <= enough && isAllowed(offer))) continue;
+    const { settings } = offer.apply(context.design).nodes.get(offer.node) ?? {};
+    // A higher minimum conflicts only with the count that auto-sizing chose for the analyzed copy.
+    if (settings?.["minInstances"] !== undefined || context.node(offer.node).kind.check(settings).length === 0)
+      return offer;
+  }
   return null;
 }
 
@@ -78,30 +89,36 @@ function* offersFor(context: RemedyContext, node: ResolvedNode, need: Need): Gen
 
 function* dataOffers(context: RemedyContext, node: ResolvedNode, need: Need): Generator<Offer, void, undefined> {
   const primary = primaryOf(context.compiled.resolved, node);
-  // A search index replicates itself, so it's a cluster even on one node.
+  // Replicas add no write capacity, so a single node with mostly writes first gets a larger machine.
   const isCluster =
-    !isSelfManaged(node) || node.kind.id === "search-index" || (node.serving?.instances !== 1 && !hasTopology(node));
+    !isSelfManaged(node) ||
+    (node.serving?.instances === 1
+      ? replicatesItself(node) && readFractionAt(context, node) > 0.5
+      : !hasTopology(node));
   yield spreadKeys(context, primary);
   yield addIops(context, node, need);
   if (node.kind.role === "store" && !isDatabase(node)) yield addCdn(context, node);
   // Another replica needs no restart.
   if (servesReadsFromReplicas(node)) yield addReplicas(context, node, need);
+  yield replicateCache(context, node, need);
   if (isCluster && !isBurstable(node) && instancesFor(context, node, need).count <= smallCluster.nodes)
     yield addInstances(context, node, need);
   // One resize is less work than two, if it at most doubles the machine.
   const { growth = 1 } = need;
-  yield resize(
-    context,
-    node,
-    excessOf(need) * (growth <= 2 ? growth : 1),
-    isCluster && !hasTopology(node) ? smallCluster.vcpus : undefined,
-  );
+  const factor = excessOf(need) * (growth <= 2 ? growth : 1);
+  function* offloadReads(): Generator<Offer> {
+    yield addReplicas(context, node, need);
+    // A replica is behind by milliseconds, but a missed invalidation shows a wrong balance or order for minutes.
+    if (!hasTrait(primary.node, "confirmedWrites")) yield addCache(context, primary, node);
+  }
+  // If the growth lasts, the largest machines leave nothing to move to.
+  if (need.growth && hasTopology(node) && currentMachineSize(node) * excessOf(need) > smallCluster.vcpus)
+    yield* offloadReads();
+  yield resize(context, node, factor, isCluster && !hasTopology(node) ? smallCluster.vcpus : undefined);
   const batching = batchWrites(context, primary, node);
   // Readers of search and analytics stores already expect a delay.
   if (isRemedy(batching) && (batching.type === "batching" || isQueried(primary))) yield batching;
-  yield addReplicas(context, node, need);
-  // A replica is behind by milliseconds, but a missed invalidation shows a wrong balance or order for minutes.
-  if (!hasTrait(primary.node, "confirmedWrites")) yield addCache(context, primary, node);
+  yield* offloadReads();
   yield addShards(context, primary, need);
   yield addInstances(context, node, need);
   yield batching;

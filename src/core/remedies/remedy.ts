@@ -41,6 +41,8 @@ export interface Remedy extends RemedyText {
   readonly remaining: number;
   /** The factor by which routine changes can grow the capacity before this one is due. Default 1. */
   readonly slack?: number;
+  /** The count that it sets, if several components share the resource and the largest count wins. */
+  readonly size?: number;
   /** Set if the remedy adds a cache or a CDN. */
   readonly hitRatio?: number;
   apply(design: Design): Design;

@@ -45,3 +45,26 @@ test("a recommended quota excludes the retries of rejected calls", () => {
   const { risks } = fullReportAt(unwrap(prepareAnalysis(design, catalog)), catalog, 1);
   expect(risks.find(({ rule }) => rule === "external.rate-limited")?.prevention).toMatch(/quota to 100\sreq/);
 });
+
+test("a stream is split once, for its largest consumer", () => {
+  const { steps } = planOf("users writes 5k/s -> api ~> log (kafka) -> large 40 ms; log -> small 15 ms", 100);
+  const splits = steps.flatMap(({ change }) => change.moves).filter(({ type }) => type === "repartition");
+  const sizes = steps.flatMap(({ sizes }) => sizes).filter(({ type }) => type === "partitions");
+  expect(splits.map(({ title }) => title)).toEqual([
+    `Split Log into ${sizes.at(-1)?.to.toLocaleString("en-US")} partitions, for more instances of Large`,
+  ]);
+});
+
+test.each([
+  ["users reads 20k/s -> api -> redis", 8, /^Run \d read replicas of Redis$/],
+  ["users writes 20k/s -> api -> redis", 8, /^Run \d instances of Redis$/],
+  ["users reads 5k/s -> api -> postgres (32 vCPUs)", 20, /^Run \d read replicas? of PostgreSQL/],
+  ["users writes 400/s -> api -> meilisearch x1", 20, /^Move Meilisearch/],
+])("chooses the remedy by workload: %s", (sketch, load, expected) => {
+  expect(changesOf(sketch, load).replace(/Add a connection pooler[^;]*; /, "")).toMatch(expected);
+});
+
+test("notes that a plan depends on doubtful traffic", () => {
+  const { notes } = planOf("users writes 100/s -> api ~> entries (sqs) -> notifier; entries -> webhook sender", 2);
+  expect(notes.find(({ title }) => title === "Warnings")?.text).toMatch(/only some of the events.* The plan depends/);
+});

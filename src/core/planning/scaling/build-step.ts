@@ -105,8 +105,12 @@ function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
   return (
     [...groups.values()]
       .map((group) => {
-        const [first, last] = [required(group[0], "remedy"), required(group.at(-1), "remedy")];
-        return { ...first, remedy: { ...first.remedy, type: last.remedy.type, title: last.remedy.title } };
+        const first = required(group[0], "remedy");
+        const { type, title } = required(
+          maxBy(group.toReversed(), ({ remedy }) => remedy.size ?? 0),
+          "remedy",
+        ).remedy;
+        return { ...first, remedy: { ...first.remedy, type, title } };
       })
       .sort(ascending(({ dueAt }) => dueAt))
       // Components that share a quota each ask for it.

@@ -1,3 +1,4 @@
+import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -77,8 +78,12 @@ export function planNotes(today: Trial, end: Trial): readonly PlanNote[] {
     [...today.design.journeys.values()],
     (each) => (each.operation === "write" && each.ratePerSecond) || 0,
   );
+  const warnings = trafficWarnings(today.design).filter(({ level }) => level === "warning");
   const notes = {
     Traffic: `${formatRateOf(rate)} today and ${formatRateOf(rate * end.load)} at ${formatMultiple(end.load)}${writes > 0 ? `, with ${formatPercent(rough(writes / rate))} writes` : ""}. Every journey grows at the same rate, and hit ratios stay the same.`,
+    Warnings:
+      warnings.map(({ message, fix }) => `${message} The plan depends on that. ${fix}, and plan again.`).join(" ") ||
+      null,
     Storage: describeStorage(end),
     Redundancy: describeSinglePoints(today),
     Cost: describeCostDriver(end),
