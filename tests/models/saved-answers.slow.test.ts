@@ -52,7 +52,7 @@ test("the fixes for a zone outage keep a gateway scaling in a spike, and a fixed
 
 test("a spike's fixes cost a reshard per month, and instances only while the spike lasts", () => {
   const { rows, fixes } = answerOf(sketchFrom("Users 20k/s writes -> API -> Postgres"), spike(8, 7200));
-  const monthly = /\$[\d,]+\/month/.exec(present(fixes.find(({ title }) => title.startsWith("Reshard"))).detail)?.[0];
+  const monthly = /\$[\d,]+\/month/.exec(present(fixes.find(({ title }) => title.endsWith("shards"))).detail)?.[0];
   const cost = rows.find(({ label }) => label === "Cost of fixes")?.withFixes?.text;
   expect(cost?.split(" + ")).toEqual([expect.stringMatching(/^\$[\d.]+$/), monthly]);
 });
