@@ -46,19 +46,21 @@ test("a run includes the active what-if, and matches only that what-if", () => {
   expect(matchesWhatIf(run, state())).toBe(true);
 });
 
-test("a live run accumulates points and keeps the latest 500 traces", () => {
+test("a live run accumulates points and keeps failed traces and the latest 500, until the report has all", () => {
   const { session, simulator, state } = openSession(designWith("a"));
   session.simulate(config);
   expect(state().simulation?.speed).toBe(2);
   const trace = { journey: "j", arrivedMs: 1, endedMs: 2, outcome: "completed", spans: [] } as const;
   const point = { second: 0, isWarmUp: false, journeys: [], nodes: [], edges: [] };
-  simulator.listener({ ...progress, points: [point], traces: [trace] });
+  simulator.listener({ ...progress, points: [point], traces: [{ ...trace, outcome: "timeout" }, trace] });
   simulator.listener({ ...progress, points: [{ ...point, second: 1 }] });
   const traces = Array.from({ length: 500 }, (_, index) => ({ ...trace, arrivedMs: index + 10 }));
   simulator.listener({ ...progress, traces });
   const run = state().simulation;
   expect(run?.points.map(({ second }) => second)).toEqual([0, 1]);
-  expect([run?.traces.length, run?.traces[0]?.arrivedMs]).toEqual([500, 10]);
+  expect(run?.traces).toEqual([{ ...trace, outcome: "timeout" }, ...traces]);
+  simulator.listener({ type: "report", report: { series: [], happenings: [] } as never, traces: [trace, ...traces] });
+  expect(state().simulation?.traces).toHaveLength(501);
 });
 
 test("a run forwards commands only while it's in progress, and tracks their effects", () => {

@@ -24,7 +24,6 @@ export interface SimulationConfig extends Omit<SimulationRequest, "design" | "wh
   readonly recoveryMs?: number;
 }
 
-/** The progress covers the whole run so far, but has only the latest 500 traces. */
 export interface SimulationRun extends SimulationProgress {
   /** The run's sequence number within the session, starting at 1. */
   readonly number: number;
@@ -61,6 +60,7 @@ export function hasEndedEarly({ report, config }: SimulationRun): boolean {
   return report !== null && report.seconds < config.seconds - 1e-6;
 }
 
+/** Until its report arrives, a run keeps only its failed traces and this many recent ones. */
 const maxTraces = 500;
 
 interface SimulationControllerOptions {
@@ -114,8 +114,14 @@ export function createSimulationController({ engine, current, onChange, notify }
 }
 
 /** Keeps the list's identity if nothing is added, so that views don't render again. */
-function append<Item>(items: readonly Item[], added: readonly Item[], max = Infinity): readonly Item[] {
-  return added.length === 0 ? items : [...items, ...added].slice(-max);
+function append<Item>(
+  items: readonly Item[],
+  added: readonly Item[],
+  keeps = (_item: Item, _age: number) => true,
+): readonly Item[] {
+  return added.length === 0
+    ? items
+    : [...items, ...added].filter((item, index, all) => keeps(item, all.length - index));
 }
 
 function withResponse(run: SimulationRun, response: SimulationResponse): SimulationRun {
@@ -126,12 +132,12 @@ function withResponse(run: SimulationRun, response: SimulationResponse): Simulat
         seconds: response.seconds,
         points: append(run.points, response.points),
         eventLog: append(run.eventLog, response.eventLog),
-        traces: append(run.traces, response.traces, maxTraces),
+        traces: append(run.traces, response.traces, ({ outcome }, age) => outcome !== "completed" || age <= maxTraces),
       };
     case "report": {
       const { report, traces } = response;
       const { series: points, happenings: eventLog } = report;
-      return { ...run, state: "done", report, points, eventLog, traces: traces.slice(-maxTraces) };
+      return { ...run, state: "done", report, points, eventLog, traces };
     }
     case "failure":
       return { ...run, state: "failed", failure: response.message };

@@ -47,12 +47,11 @@ export function traceRows(trace: SimulatedTrace): readonly TraceRow[] {
   const attemptsOf = new Map<number, number>();
   const segments = new Map<number, TraceSegment[]>();
   const networkDelays = visitNetworkTimes(trace);
-  const rows: (Omit<TraceRow, "segments" | "waitingMs" | "serviceMs"> & { readonly index: number })[] = [];
+  const rows: Omit<TraceRow, "segments" | "waitingMs" | "serviceMs">[] = [];
   for (const [index, span] of spans.entries()) {
     const isVisit = span.type === "visit";
     visitOf[index] = isVisit ? index : (visitOf[span.parent] ?? -1);
     const row = {
-      index,
       key: index,
       node: span.node,
       edge: span.edge,
@@ -78,24 +77,21 @@ export function traceRows(trace: SimulatedTrace): readonly TraceRow[] {
         break;
       case "call":
         break;
-      default: {
-        const visitIndex = visitOf[index] ?? -1;
-        appendTo(segments, visitIndex, {
+      default:
+        appendTo(segments, visitOf[index] ?? -1, {
           type: segmentTypes[span.type],
           startMs: row.startMs,
           endMs: row.endMs,
           failed: span.failed,
         });
-      }
     }
   }
   return rows
     .filter(
-      ({ kind, index, failed }) =>
-        kind !== "attempt" || failed || (attemptsOf.get(spans[index]?.parent ?? -1) ?? 0) > 1,
+      ({ kind, key, failed }) => kind !== "attempt" || failed || (attemptsOf.get(spans[key]?.parent ?? -1) ?? 0) > 1,
     )
-    .map(({ index, ...row }) => {
-      const rowSegments = row.kind === "visit" ? (segments.get(index) ?? []) : [];
+    .map((row) => {
+      const rowSegments = segments.get(row.key) ?? [];
       return {
         ...row,
         segments: rowSegments,

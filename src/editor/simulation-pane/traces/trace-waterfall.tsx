@@ -4,7 +4,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { formatCompactDuration, formatDurationMs, formatQueueDelay } from "#src/core/util/format.ts";
+import { formatCompactDuration, formatQueueDelay } from "#src/core/util/format.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -26,22 +26,19 @@ const maxRows = 60;
 interface TraceWaterfallProps {
   readonly design: Design;
   readonly trace: SimulatedTrace;
-  readonly outcome: string;
 }
 
 /** Shows one request's spans on a shared time axis, with queueing delay separate from service time. */
-export function TraceWaterfall({ design, trace, outcome }: TraceWaterfallProps) {
+export function TraceWaterfall({ design, trace }: TraceWaterfallProps) {
   const [isTable, setTable] = useState(false);
   const rows = traceRows(trace);
   const totalMs = Math.max(Number.MIN_VALUE, ...rows.map(({ endMs }) => endMs), (trace.endedMs ?? 0) - trace.arrivedMs);
-  const waitingMs = sumBy(rows, (row) => row.waitingMs);
-  const serviceMs = sumBy(rows, (row) => row.serviceMs);
   return (
     <div className={styles["trace"]}>
       <div className={styles["head"]}>
         <p>
-          Latency <b>{formatDurationMs(totalMs)}</b> ({outcome}): <b>{formatQueueDelay(waitingMs)}</b> queueing,{" "}
-          <b>{formatCompactDuration(serviceMs)}</b> service time.
+          All spans: <b>{formatQueueDelay(sumBy(rows, (row) => row.waitingMs))}</b> queueing,{" "}
+          <b>{formatCompactDuration(sumBy(rows, (row) => row.serviceMs))}</b> service time.
         </p>
         <Button size="small" variant="quiet" onClick={() => setTable(!isTable)}>
           {isTable ? "Show as waterfall" : "Show as table"}
@@ -126,7 +123,7 @@ function labelOf(design: Design, { kind, node, edge, attempt, failed }: TraceRow
   if (kind === "visit" || edge === null) return nodeName(design, node);
   const target = nodeName(design, design.edges.get(edge)?.target ?? edge);
   if (kind === "message") return `message to ${target}`;
-  return attempt > 1 ? `attempt ${attempt} to ${target}` : failed ? `call to ${target}` : `attempt 1 to ${target}`;
+  return attempt === 1 && failed ? `call to ${target}` : `attempt ${attempt} to ${target}`;
 }
 
 function columnsOf(design: Design): readonly Column<TraceRow>[] {

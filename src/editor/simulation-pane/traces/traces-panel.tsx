@@ -80,7 +80,6 @@ interface RequestTracesProps {
   readonly journey: string;
 }
 
-/** Lists sample request traces and shows the selected one as a waterfall. */
 function RequestTraces({ design, traces, journey }: RequestTracesProps) {
   const [selectedKey, setSelectedKey] = useState<string | null>(null);
   const picked = pickTraces(traces, journey);
@@ -107,7 +106,7 @@ function RequestTraces({ design, traces, journey }: RequestTracesProps) {
         selectedKey={shown.key}
         onSelect={setSelectedKey}
       />
-      <TraceWaterfall design={design} trace={shown.trace} outcome={formatOutcome(shown.trace.outcome)} />
+      <TraceWaterfall design={design} trace={shown.trace} />
     </>
   );
 }
@@ -118,9 +117,9 @@ function formatOutcome(outcome: SimulatedTrace["outcome"]): string {
 }
 
 export interface PickedTrace {
-  /** A key that's stable for the lifetime of the trace. */
+  /** Stable while the run continues. */
   readonly key: string;
-  readonly reason: "slowest" | "median" | "failed";
+  readonly reason: keyof typeof reasonLabels;
   readonly trace: SimulatedTrace;
   readonly latencyMs: number;
 }
@@ -137,17 +136,16 @@ export function pickTraces(traces: readonly SimulatedTrace[], journey: string): 
   );
   const succeeded = ended
     .filter(({ trace }) => trace.outcome === "completed")
-    .sort((one, other) => other.latencyMs - one.latencyMs);
+    .sort(descending((item) => item.latencyMs));
   const failed = ended
     .filter(({ trace }) => trace.outcome !== "completed")
     .sort(descending((item) => item.trace.arrivedMs));
   const median = succeeded[Math.floor(succeeded.length / 2)];
-  const pick =
-    (reason: PickedTrace["reason"]) => (entry: { readonly trace: SimulatedTrace; readonly latencyMs: number }) => ({
-      ...entry,
-      reason,
-      key: `${reason} ${entry.trace.arrivedMs} ${entry.latencyMs}`,
-    });
+  const pick = (reason: PickedTrace["reason"]) => (entry: (typeof ended)[number]) => ({
+    ...entry,
+    reason,
+    key: `${reason} ${entry.trace.arrivedMs} ${entry.latencyMs}`,
+  });
   return [
     ...failed.slice(0, maxFailed).map(pick("failed")),
     ...succeeded.slice(0, maxSlow).map(pick("slowest")),

@@ -1,6 +1,10 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { traceRows } from "./trace-rows.ts";
+import { TraceWaterfall } from "./trace-waterfall.tsx";
 import { pickTraces } from "./traces-panel.tsx";
 
 function trace(overrides: Partial<SimulatedTrace>, spans: readonly Partial<SimulatedSpan>[] = []): SimulatedTrace {
@@ -90,4 +94,12 @@ describe("traceRows", () => {
     expect(rows.at(-1)).toMatchObject({ isOpen: true, endMs: 100 });
     expect(rows[0]?.segments.map(({ type }) => type)).toEqual(["pause"]);
   });
+});
+
+test("a waterfall's summary doesn't report the end of async work as latency", () => {
+  const spans = [{ endMs: 10 }, { parent: 0, type: "message", startMs: 9, endMs: 94 }] as const;
+  const html = renderToStaticMarkup(
+    createElement(TraceWaterfall, { design: emptyDesign("Design"), trace: trace({}, spans) }),
+  );
+  expect(/<p>.*?<\/p>/.exec(html)?.[0]).toMatch(/^(?!.*94).*queueing/);
 });
