@@ -50,6 +50,12 @@ function numbersIn(text: string): readonly number[] {
 }
 
 describe("explanations", () => {
+  it("don't list today's items under the cost at twice the load", () => {
+    const result = reportOf(design);
+    expect(explain(result, { of: "cost", figure: "monthlyTotal" }).breakdown).not.toEqual([]);
+    expect(explain(result, { of: "cost", figure: "doubledMonthlyTotal" }).breakdown).toEqual([]);
+  });
+
   it.each([0.5, 1, 2.5])("show correct arithmetic for utilization and capacity at load %d", (load) => {
     const result = reportOf(design, { load });
     for (const id of ["api", "cache", "db", "log"]) {

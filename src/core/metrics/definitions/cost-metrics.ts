@@ -83,6 +83,8 @@ export const costMetrics = {
     substituted: ({ doubledMonthlyTotal, monthlyTotal }) =>
       `${formatMoney(doubledMonthlyTotal)} instead of ${formatMoney(monthlyTotal)}. Components that can't scale out keep their size.`,
     ...itemized(({ lines }: Costs) => mostExpensiveItems(lines)),
+    // The lines are at today's load.
+    breakdown: () => [],
   },
 } satisfies MetricDefinitions<Costs>;
 
