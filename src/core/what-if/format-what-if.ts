@@ -193,9 +193,11 @@ function describeSlowest(design: Design, result: WithSlowest): string {
 }
 
 /** Formats the largest noticeable p99 change for a table cell, and then its journey if the design has several. */
-export function formatSlowestP99(design: Design, result: WithSlowest): readonly string[] {
+export function formatSlowestP99(design: Design, result: Pick<Consequence, "slowest" | "journeys">): readonly string[] {
   const [name, before, after] = p99ChangeOf(design, result) ?? [];
-  return name === undefined ? [] : [`${before} → ${after}`, ...(design.journeys.size > 1 ? [name] : [])];
+  const isDown = result.journeys.some(({ id, verdict }) => id === result.slowest?.journey && verdict === "lost");
+  const text = result.slowest?.afterMs !== null ? `${before} → ${after}` : isDown ? "Down" : "Overloaded";
+  return name === undefined ? [] : [text, ...(design.journeys.size > 1 ? [name] : [])];
 }
 
 /** Formats a list of names and truncates a long one: "A, B, C, and 2 more." */
