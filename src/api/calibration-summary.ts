@@ -1,4 +1,9 @@
-import { formatDifference, formatMetric, metricTitles } from "#src/core/calibration/format-comparison.ts";
+import {
+  formatDifference,
+  formatMetric,
+  metricTitles,
+  visibleChanges,
+} from "#src/core/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { targetNameOf } from "#src/core/design/measurements.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -27,7 +32,7 @@ export function formatCalibration(design: Design, report: CalibrationReport): re
   const { target, adjusted, changes, before, after } = report;
   const subject = `${target.type} ${targetNameOf(design, target)}`;
   const by = target.type === "journey" && adjusted !== null ? ` by adjusting ${nodeName(design, adjusted)}` : "";
-  const settings = changes.map(({ text, status }) => [
+  const settings = visibleChanges(changes).map(({ text, status }) => [
     text.component,
     text.setting,
     text.before,

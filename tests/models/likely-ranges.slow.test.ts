@@ -199,6 +199,9 @@ describe("defaults", () => {
       [-1.2816, 1.2816].map((score) => 100 * Math.exp(0.2 * score)),
     );
     expect(inputs[0]?.basis).toBe("calibrated");
+    const other = { settings: { capacityPerSecond: 1000, latencyMs: 20 }, ranges: { latencyMs: [15, 25] } };
+    const ranked = rangesOf(chain({}, { calibrated, measurements }, other)).inputs.map(({ basis }) => basis);
+    expect([...new Set(ranked)]).toEqual(["range", "calibrated"]);
   });
 });
 

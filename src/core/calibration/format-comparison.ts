@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { targetNameOf } from "#src/core/design/measurements.ts";
 import { formatDurationMs, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import type { SettingChange } from "./calibrate.ts";
 import type { ComparedMetric, MeasurementComparison, MetricComparison } from "./compare-measurements.ts";
 
 export const metricTitles: Readonly<Record<ComparedMetric, string>> = {
@@ -50,3 +51,7 @@ export function comparisonTable(
   );
   return [["Measured at", "Load", "Metric", "Measured", "Predicted", "Difference"], rows];
 }
+
+/** Omits a default that's stored only so that it stays the same. */
+export const visibleChanges = (changes: readonly SettingChange[]): readonly SettingChange[] =>
+  changes.filter(({ status, text }) => status !== null || text.before !== text.after);

@@ -69,7 +69,7 @@ const samplesPerInput = 300;
 /** If equal components hide each other's effect, knowing one of them narrows nothing, so the swing decides. */
 const swingWeight = 0.1;
 
-/** Ranks inputs by how much a range would narrow if they were known. */
+/** Ranks inputs by how much a range would narrow if they were known. Those already measured come last. */
 export function rankInputs(
   { inputs, state }: EstimatorModel,
   samples: Samples,
@@ -95,7 +95,8 @@ export function rankInputs(
     .map(({ input, metric, model, measure, weight, swing }) => {
       const narrowing =
         getOrCreate(widths, measure, () => widthOf(model, measure, null)) - widthOf(model, measure, input);
-      return { input, metric, score: weight * (Math.max(0, narrowing) + swingWeight * swing) };
+      const score = input.basis === "calibrated" ? 0 : weight * (Math.max(0, narrowing) + swingWeight * swing);
+      return { input, metric, score };
     })
     .sort(descending(({ score }) => score))
     .map(({ input, metric }) => ({ ...describeInput(state, input, inputs), metric }));

@@ -2,6 +2,7 @@ import { FileUp } from "lucide-react";
 import { type ClipboardEvent, type JSX, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Calibration } from "#src/core/calibration/calibrate.ts";
+import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
 import { applyCalibration } from "#src/core/design/commands/apply-calibration.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { type MeasurementTarget, measurementsOf, targetNameOf } from "#src/core/design/measurements.ts";
@@ -82,7 +83,7 @@ function ResultsDialog(props: CalibrationDialogProps & { readonly initialTarget:
     files.read([new File([text], "pasted text")]);
   }
 
-  const changeCount = calibration?.changes.length ?? 0;
+  const changeCount = visibleChanges(calibration?.changes ?? []).length;
   const summary = changeCount === 0 ? "No settings change." : `${formatQuantity(changeCount, "setting")} will change.`;
   const footer = (
     <>

@@ -1,5 +1,6 @@
 import type { JSX } from "react";
 import type { Calibration } from "#src/core/calibration/calibrate.ts";
+import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { describeRun, readingHeadings, readingRows } from "#src/io/measurements/reading-rows.ts";
@@ -72,7 +73,7 @@ export function ChangeSummary({ calibration }: { readonly calibration: Calibrati
           <TextTable
             caption="Settings that change"
             headings={["Component", "Setting", "Before", "After", "Label"]}
-            rows={changes.map(({ text, status }) => [
+            rows={visibleChanges(changes).map(({ text, status }) => [
               text.component,
               text.setting,
               ...(["before", "after"] as const).map((key) => (

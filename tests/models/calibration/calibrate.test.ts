@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { calibrate } from "#src/core/calibration/calibrate.ts";
 import { compareMeasurements } from "#src/core/calibration/compare-measurements.ts";
+import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeSchema } from "#src/core/design/change-schema.ts";
 import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
@@ -173,4 +174,12 @@ test("measurements and labels survive a share link, a collaborator's change, und
   expect(applyChange(design, invertChange(change))).toEqual(before);
   const copied = duplicateItems(design, { ids: ["api"], newId: () => "copy", offset: { x: 0, y: 100 } });
   expect(copied.ok && copied.value.nodes.get("copy")).toMatchObject({ measurements, calibrated: fitted });
+});
+
+test("keeps vCPUs that follow the concurrency, without showing that as a change", () => {
+  const measurements = [{ ratePerSecond: 200, meanMs: 250 }];
+  const file = shopFile({}, { holdsWorkerWhileWaiting: true });
+  const { changes } = calibrated(file, { target: { type: "component", id: "db" }, measurements });
+  const hidden = changes.filter((change) => !visibleChanges(changes).includes(change));
+  expect(hidden.map(({ setting }) => setting)).toEqual(["cpusPerInstance"]);
 });
