@@ -257,3 +257,12 @@ it("counts neither hints nor accepted risks, and keeps both in the report", () =
   expect(titles(accepted.risks)).toEqual(titles(risks.slice(1)));
   expect(accepted.report.risks).toHaveLength(report.risks.length);
 });
+
+it.each([
+  "users 4000/s -> api gateway -> course service, search service\nsearch service -> elasticsearch",
+  "users 4000/s -> api x1",
+])("shows no p99 latency before a fix that ends an overload: %s", (text) => {
+  const before = sketch(text);
+  const rows = withFix(before, before.risks.find(isOverload)).rows.filter(({ name }) => name.startsWith("p99"));
+  expect(rows[0]).toMatchObject({ before: "Overloaded", after: expect.stringMatching(/ms$/), isBetter: true });
+});

@@ -3,7 +3,6 @@ import { journeyName } from "#src/core/design/names.ts";
 import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
-import { indexById } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatAvailability,
@@ -11,8 +10,10 @@ import {
   formatDurationMs,
   formatMoney,
   formatPercent,
+  NO_VALUE,
 } from "#src/core/util/format.ts";
 import { formatMaxRate, formatMaxRateOf, roundDown } from "#src/core/util/format-limit.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { changeDigits, formatLatencyChange } from "#src/core/util/precision.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
 import { impactMetricOf } from "./impact-metrics.ts";
@@ -38,15 +39,15 @@ interface JourneyMetric extends Metric {
   readonly read: (journey: JourneyReport) => number | null;
   /** A change is shown only if its absolute size reaches this value. */
   readonly minDifference: number;
-  readonly formatChange?: typeof formatLatencyChange;
+  readonly isLatency?: true;
 }
 
 const journeyMetrics: readonly JourneyMetric[] = [
   {
     name: "p99 latency",
     read: ({ latencyMs }) => latencyMs.p99,
-    format: (value) => (value === null ? "Overloaded" : formatDurationMs(value)),
-    formatChange: formatLatencyChange,
+    format: formatDurationMs,
+    isLatency: true,
     minDifference: 1,
   },
   {
@@ -58,7 +59,7 @@ const journeyMetrics: readonly JourneyMetric[] = [
   {
     name: "Availability",
     read: ({ answeredRatio }) => answeredRatio,
-    format: (value) => formatAvailability(value),
+    format: formatAvailability,
     isHigherBetter: true,
     minDifference: 0,
   },
@@ -127,19 +128,30 @@ function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly 
   return compare({ name, format, isHigherBetter }, worstIn(before), worstIn(after));
 }
 
+/** If so, the p99 latency misleads, because it covers only the requests that succeed. */
+const failsFromOverload = ({ nodes }: AnalysisReport, { errorRate, bottleneck }: JourneyReport): boolean =>
+  errorRate !== null && errorRate > 0.01 && nodes.some((node) => node.id === bottleneck && node.offeredUtilization > 1);
+
 /** Returns the largest improvement and the largest regression among the journeys. */
 function journeyChanges(
   design: Design,
   metric: JourneyMetric,
   { before, after }: ReportChange,
 ): readonly SizedChange[] {
-  const later = indexById(after.journeys);
   const changes = before.journeys
     .flatMap((journey) => {
-      const [from, to] = [metric.read(journey), metric.read(later.get(journey.id) ?? journey)];
+      const next = itemById(after.journeys, journey.id) ?? journey;
+      const endsOverload = metric.isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
+      const [from, to] = [endsOverload ? null : metric.read(journey), metric.read(next)];
       if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
       const name = before.journeys.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
-      return compare({ ...metric, name }, from, to, metric.formatChange?.(from, to, journey.targets));
+      const texts = metric.isLatency && formatLatencyChange(from, to, journey.targets);
+      return compare(
+        { ...metric, name },
+        from,
+        to,
+        texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),
+      );
     })
     .sort((first, second) => second.size - first.size);
   return [true, false].flatMap((isBetter) => changes.find((change) => change.isBetter === isBetter) ?? []);
