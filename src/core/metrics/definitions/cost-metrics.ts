@@ -54,6 +54,8 @@ function itemized<Row>(linesOf: (row: Row, report: AnalysisReport) => readonly C
   } satisfies Partial<MetricDefinition<Row>>;
 }
 
+const topItems = itemized(({ lines }: Costs) => mostExpensiveItems(lines));
+
 export const costMetrics = {
   monthlyTotal: {
     title: "monthly cost",
@@ -63,7 +65,7 @@ export const costMetrics = {
     formula: "The sum of quantity × price, with capacity as provisioned and usage at the average rate",
     substituted: ({ monthlyTotal, monthlyByUse, lines }) =>
       `${formatMoney(monthlyTotal)} = ${formatMoney((monthlyTotal ?? 0) - monthlyByUse)} for capacity + ${formatMoney(monthlyByUse)} for usage${formatMissingItems(lines)}`,
-    ...itemized(({ lines }: Costs) => mostExpensiveItems(lines)),
+    ...topItems,
   },
   monthlyByUse: {
     title: "monthly usage cost",
@@ -82,7 +84,7 @@ export const costMetrics = {
       "2 × usage + capacity, with enough instances to keep every component at or below 70% utilization at twice the load",
     substituted: ({ doubledMonthlyTotal, monthlyTotal }) =>
       `${formatMoney(doubledMonthlyTotal)} instead of ${formatMoney(monthlyTotal)}. Components that can't scale out keep their size.`,
-    ...itemized(({ lines }: Costs) => mostExpensiveItems(lines)),
+    ...topItems,
     // The lines are at today's load.
     breakdown: () => [],
   },

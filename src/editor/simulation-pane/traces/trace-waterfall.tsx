@@ -23,13 +23,8 @@ const legend = [
 
 const maxRows = 60;
 
-interface TraceWaterfallProps {
-  readonly design: Design;
-  readonly trace: SimulatedTrace;
-}
-
 /** Shows one request's spans on a shared time axis, with queueing delay separate from service time. */
-export function TraceWaterfall({ design, trace }: TraceWaterfallProps) {
+export function TraceWaterfall({ design, trace }: { readonly design: Design; readonly trace: SimulatedTrace }) {
   const [isTable, setTable] = useState(false);
   const rows = traceRows(trace);
   const totalMs = Math.max(Number.MIN_VALUE, ...rows.map(({ endMs }) => endMs), (trace.endedMs ?? 0) - trace.arrivedMs);

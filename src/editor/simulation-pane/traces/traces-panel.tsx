@@ -20,31 +20,25 @@ import { useThrottledRun } from "./use-throttled-run.ts";
 
 /** Shows sampled requests from the latest simulation. */
 export function TracesPanel() {
+  const session = useSessionCommands();
   const run = useSession((state) => state.simulation);
   const isCurrent = useSession((state) => run !== null && isCurrentRun(run, state));
   const hasTraces = run !== null && (run.traces.length > 0 || isInProgress(run));
   return (
     <div className={styles["section"]}>
       {hasTraces && isCurrent ? null : (
-        <SimulatePrompt>
-          {hasTraces
-            ? "The design or load changed after these requests were traced."
-            : "Simulate the design to trace individual requests."}
-        </SimulatePrompt>
+        <div className={styles["prompt"]}>
+          <p className={styles["note"]}>
+            {hasTraces
+              ? "The design or load changed after these requests were traced."
+              : "Simulate the design to trace individual requests."}
+          </p>
+          <Button size="small" icon={<Play />} onClick={() => simulate(session)}>
+            Simulate
+          </Button>
+        </div>
       )}
       {hasTraces ? <RunTraces run={run} /> : null}
-    </div>
-  );
-}
-
-function SimulatePrompt({ children }: { readonly children: string }) {
-  const session = useSessionCommands();
-  return (
-    <div className={styles["prompt"]}>
-      <p className={styles["note"]}>{children}</p>
-      <Button size="small" icon={<Play />} onClick={() => simulate(session)}>
-        Simulate
-      </Button>
     </div>
   );
 }
@@ -67,22 +61,15 @@ function RunTraces({ run: newest }: { readonly run: SimulationRun }) {
           onChange={(id) => uiStore(session).set(selectedJourneySlice, id)}
         />
       )}
-      <RequestTraces design={design} traces={traces} journey={journey} />
+      <RequestTraces design={design} picked={pickTraces(traces, journey)} />
     </>
   );
 }
 
 const reasonLabels = { slowest: "Slow", median: "Median", failed: "Failed" } as const;
 
-interface RequestTracesProps {
-  readonly design: Design;
-  readonly traces: readonly SimulatedTrace[];
-  readonly journey: string;
-}
-
-function RequestTraces({ design, traces, journey }: RequestTracesProps) {
+function RequestTraces({ design, picked }: { readonly design: Design; readonly picked: readonly PickedTrace[] }) {
   const [selectedKey, setSelectedKey] = useState<string | null>(null);
-  const picked = pickTraces(traces, journey);
   const shown = picked.find(({ key }) => key === selectedKey) ?? picked[0];
   if (shown === undefined) return <p className={styles["note"]}>No request of this journey has been traced yet.</p>;
   const columns: readonly Column<PickedTrace>[] = [
