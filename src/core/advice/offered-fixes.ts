@@ -29,8 +29,13 @@ export function offeredFixes(
 ): OfferedFixes {
   const fixed = openRisks(shown.risks).flatMap((risk) => (risk.fix === null ? [] : { risk, fix: risk.fix }));
   const byEdit = [...groupBy(fixed, ({ fix }) => JSON.stringify(fix.edit)).values()].slice(0, maxVerifiedFixes);
-  // The same fix for several components usually works for each, so one variant verifies them all.
-  const pending = [...groupBy(byEdit, ([first]) => first?.fix.action ?? first?.risk.rule).values()];
+  // One variant verifies the same fix for several components, unless requests fail or stall. Relieving one component
+  // then adds load to others, which their own fixes would hide.
+  const isHealthy =
+    !state.report.verdict.overloaded && state.report.journeys.every(({ errorRate }) => !(Number(errorRate) > 1e-3));
+  const pending = isHealthy
+    ? [...groupBy(byEdit, ([first]) => first?.fix.action ?? first?.risk.rule).values()]
+    : byEdit.map((each) => [each]);
   const offered: Record<string, Fix | null> = {};
   const sizeBudget = new VariantBudget(maxSize - sizeOf(state.design));
   const budget = stageBudget(state.analysis.prepared, maxVerifiedFixes);
