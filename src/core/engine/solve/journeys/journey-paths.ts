@@ -8,7 +8,7 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { JourneyPath } from "#src/core/engine/model/solution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { MIN_TIMEOUT_PROBABILITY } from "../call-outcome.ts";
 import { forkJoinOutcome } from "../fork-join-outcome.ts";
@@ -31,6 +31,8 @@ const MAX_LAZY_DEPTH = 32;
  * which can cost ten times as much as the whole journey.
  */
 const RARE_FRACTION = 0.01;
+/** So does a path whose pieces are this sharp in total, because the time to invert it is proportional to that sum. */
+const MAX_SHARPNESS = 1000;
 /** A rarer path isn't listed, because its fraction is far below the accuracy of timeout probabilities. */
 const MIN_LISTED_FRACTION = 1e-12;
 /** Shared callees can make a path exponentially long. A path with more visits than this lists each node once. */
@@ -70,7 +72,9 @@ export class JourneyPaths {
       fraction,
       isRest,
       get distribution() {
-        return fraction < RARE_FRACTION ? atLowResolution(distribution()) : distribution();
+        const exact = distribution();
+        const isCostly = listed.length > 1 && sumBy(exact?.pieces ?? [], (piece) => piece.sharpness) > MAX_SHARPNESS;
+        return fraction < RARE_FRACTION || isCostly ? atLowResolution(exact) : exact;
       },
     }));
   }
