@@ -33,7 +33,7 @@ export const idleAnalyses = {
 } as const;
 
 /** Longer than the gap between keystrokes or between the steps of a slider. */
-const pauseMs = 700;
+export const editPauseMs = 700;
 
 interface Run {
   readonly question: BackgroundAnalysisQuery;
@@ -52,7 +52,7 @@ export function createBackgroundAnalyses(store: StoreApi<SessionState>, engine: 
     if (modelRevision === before.modelRevision && load === before.load && whatIfEffects === before.whatIfEffects)
       return;
     clearTimeout(pauseTimer);
-    pauseTimer = setTimeout(() => setState({ isEditing: false }), pauseMs);
+    pauseTimer = setTimeout(() => setState({ isEditing: false }), editPauseMs);
     if (!isEditing) setState({ isEditing: true });
   });
 

@@ -1,6 +1,7 @@
 import { IDBFactory, IDBKeyRange } from "fake-indexeddb";
 import { vi } from "vitest";
 import { fail, type Result } from "#src/core/util/result.ts";
+import { editPauseMs } from "#src/editor/session/background-analyses.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import type { DesignStorage, StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -64,7 +65,8 @@ export async function openTwoTabs({ failures = 0, delays = [] }: BrowserOptions)
     pending.add(step);
     return step;
   }
-  vi.stubGlobal("setTimeout", (run: () => void) => addStep("timer fires", run));
+  // The timer that starts background analyses has no effect on saving.
+  vi.stubGlobal("setTimeout", (run: () => void, ms?: number) => ms !== editPauseMs && addStep("timer fires", run));
   vi.stubGlobal("clearTimeout", (step: Step) => pending.delete(step));
 
   function track<Value>(operation: Promise<Value>): Promise<Value> {
