@@ -1,23 +1,13 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { storageOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { storageRules } from "#src/core/component-api/rules/storage/storage-rules.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
+import { applyThroughputLimit, effectiveIops, storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { type BlockStorageSettings, effectiveIops, settings } from "./settings.ts";
-
-/** Caps capacity at the lower of the IOPS and throughput limits, so larger operations take longer. */
-function applyThroughputLimit(config: BlockStorageSettings): ServingSettings {
-  const serving = servingOf(config);
-  const capacityPerSecond = effectiveIops(config);
-  const serviceMs = (serving.concurrency / capacityPerSecond) * 1000;
-  return { ...serving, capacityPerSecond, latencyMs: Math.max(serving.latencyMs, serviceMs) };
-}
+import { settings } from "./settings.ts";
 
 export default defineKind({
   id: "block-storage",

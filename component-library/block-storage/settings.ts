@@ -64,16 +64,3 @@ export const settings = v.intersect([
   }),
   v.object({ ...recordSettings, diskBytes, ...backupSettings, ...dataLifecycleSettings }),
 ]);
-
-export type BlockStorageSettings = v.InferOutput<typeof settings>;
-
-/** Returns the IOPS that both the operation limit and the throughput limit allow. */
-export function effectiveIops({
-  capacityPerSecond,
-  throughputBytesPerSecond,
-  operationBytes,
-}: Pick<BlockStorageSettings, "capacityPerSecond" | "throughputBytesPerSecond" | "operationBytes">): number {
-  return throughputBytesPerSecond === null
-    ? capacityPerSecond
-    : Math.min(capacityPerSecond, throughputBytesPerSecond / operationBytes);
-}

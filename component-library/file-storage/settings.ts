@@ -72,14 +72,3 @@ export const settings = v.intersect([
 ]);
 
 export type FileStorageSettings = v.InferOutput<typeof settings>;
-
-/** Returns the IOPS that both the operation limit and the throughput limit allow. */
-export function effectiveIops({
-  capacityPerSecond,
-  throughputBytesPerSecond,
-  operationBytes,
-}: Pick<FileStorageSettings, "capacityPerSecond" | "throughputBytesPerSecond" | "operationBytes">): number {
-  return throughputBytesPerSecond === null
-    ? capacityPerSecond
-    : Math.min(capacityPerSecond, throughputBytesPerSecond / operationBytes);
-}

@@ -2,7 +2,8 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { byDefinition, choice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import type { KeyPlacement, StorageSpec } from "./kind.ts";
+import type { KeyPlacement, ServingSettings, StorageSpec } from "./kind.ts";
+import { servingOf } from "./serving-settings.ts";
 
 const group = "Data";
 
@@ -228,4 +229,25 @@ export function recordBytesOf(
   // A record has several fields. Estimate: it's 1 kB unless its size is set, and columnar storage compresses it 10:1.
   const rowBytes = clamp((payloadBytes ?? 1000) / 10, pointBytes, recordBytes);
   return batchedFraction * rowBytes + (1 - batchedFraction) * recordBytes;
+}
+
+interface IopsLimits {
+  readonly capacityPerSecond: number;
+  readonly throughputBytesPerSecond: number | null;
+  readonly operationBytes: number;
+}
+
+/** Returns the IOPS that both the operation limit and the throughput limit allow. */
+export function effectiveIops({ capacityPerSecond, throughputBytesPerSecond, operationBytes }: IopsLimits): number {
+  return throughputBytesPerSecond === null
+    ? capacityPerSecond
+    : Math.min(capacityPerSecond, throughputBytesPerSecond / operationBytes);
+}
+
+/** Caps capacity at the lower of the IOPS and throughput limits, so larger operations take longer. */
+export function applyThroughputLimit(config: Parameters<typeof servingOf>[0] & IopsLimits): ServingSettings {
+  const serving = servingOf(config);
+  const capacityPerSecond = effectiveIops(config);
+  const serviceMs = (serving.concurrency / capacityPerSecond) * 1000;
+  return { ...serving, capacityPerSecond, latencyMs: Math.max(serving.latencyMs, serviceMs) };
 }
