@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { defined, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({
@@ -50,7 +50,7 @@ export const settings = v.intersect([
       maximum: 100,
       integer: true,
       help: "Number of bits set or checked per key. The optimum is 0.69 times the bits per element.",
-      source: { text: "(m/n)·ln 2 = 6.9 for 10 bits per element.", confidence: "definition" },
+      source: defined("(m/n)·ln 2 = 6.9 for 10 bits per element."),
       group: "Filter",
     }),
     presentRatio: quantity({

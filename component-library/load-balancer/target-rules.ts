@@ -8,7 +8,7 @@ import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { checksDependencies } from "#src/core/component-api/upstream-settings.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { maxBy, minOf, sumBy } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMultiple,
@@ -38,7 +38,7 @@ export const shallowHealthCheckRule = checklistRule<LoadBalancerSettings>({
     if (settings.ejectAfterFailures > 0) return null;
     const perInstance = node.metrics.arrivalsPerSecond / instances;
     const detectionMs = settings.healthCheckIntervalMs * settings.failedChecks;
-    const mtbfHours = Math.min(...targetsOf(node).map(({ to }) => Number(to.settings["mtbfHours"])));
+    const mtbfHours = minOf(targetsOf(node), ({ to }) => Number(to.settings["mtbfHours"]));
     return {
       title: `${node.name} can't detect a hung instance`,
       nodes: targetsOf(node).map(({ to }) => to),

@@ -2,6 +2,7 @@ import { degrades, minutesPerAverageYear } from "#src/core/component-api/rules/f
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { requestFractionsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes, formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
 
@@ -24,9 +25,7 @@ export const indexLag: FailureRule<SearchIndexSettings> = {
     const indexingStages = [node, ...consumers];
     const saturatedStage = indexingStages.find(({ metrics }) => metrics.saturated);
     const lagMs =
-      saturatedStage === undefined
-        ? refreshMs + meanLatencyMs(node) + Math.max(0, ...consumers.map(meanLatencyMs))
-        : null;
+      saturatedStage === undefined ? refreshMs + meanLatencyMs(node) + maxOf(consumers, meanLatencyMs, 0) : null;
     if (lagMs !== null && lagMs <= freshnessTargetMs) return null;
     const readers = node.visits.filter(({ perSecond, writesPerSecond }) => perSecond > writesPerSecond);
     return {

@@ -6,7 +6,7 @@ import { withCurrentProducts, withStoredProducts } from "#src/core/inference/cur
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { hasKeys, runToEnd } from "#src/core/util/collections.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
@@ -41,7 +41,7 @@ export const DesignError: new (...faults: never[]) => Promised.DesignError = Ref
 
 export const readDesign: typeof Promised.readDesign = (content, { files: others = {}, update, ...options } = {}) => {
   checkOptions(options);
-  const isFromFolder = content === "" && Object.keys(others).length > 0;
+  const isFromFolder = content === "" && hasKeys(others);
   const files = [...(isFromFolder ? [] : [["-", content] as const]), ...Object.entries(others)].map(([path, data]) => ({
     path,
     isFromFolder,

@@ -11,7 +11,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { definedFields, runToEnd } from "#src/core/util/collections.ts";
+import { definedFields, idsOf, runToEnd } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
@@ -44,7 +44,7 @@ export function reportContextOf(
   const state = solvedStateOf(design, { load, ...definedFields({ scenario }) }, { pathsOf: [], withFlows: true });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
-  const charted = chartedJourneys({ report }).map(({ id }) => id);
+  const charted = idsOf(chartedJourneys({ report }));
   const context: ReportContext = {
     design,
     catalog,

@@ -15,6 +15,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "nod
 import { DesignError, throwInvalidValue } from "#src/api/design-error.ts";
 import type { Renderers } from "#src/api/export-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { maxFileBytes } from "#src/io/import/size-limits.ts";
 
@@ -150,9 +151,13 @@ export function checkExportable(target: FolderPath, overwrite: boolean): { reado
 export function findBackups({ argument, path }: FolderPath, folder: string): { latest: string | null; next: string } {
   const parent = pathWithin(folder, argument, join(relative(realpathSync(folder), dirname(path)), ".plimsoll-backups"));
   const nameOf = (number: number): string => `${number}-${basename(path)}`;
-  const last = (isFolder(parent) ? accessPath(parent, "read", () => readdirSync(parent.path)) : [])
-    .filter((name) => name === nameOf(Number.parseInt(name, 10) || 0))
-    .reduce((highest, name) => Math.max(highest, Number.parseInt(name, 10)), 0);
+  const last = maxOf(
+    (isFolder(parent) ? accessPath(parent, "read", () => readdirSync(parent.path)) : []).filter(
+      (name) => name === nameOf(Number.parseInt(name, 10) || 0),
+    ),
+    (name) => Number.parseInt(name, 10),
+    0,
+  );
   return { latest: last > 0 ? join(parent.name, nameOf(last)) : null, next: join(parent.name, nameOf(last + 1)) };
 }
 

@@ -16,7 +16,7 @@ import type { SloResult } from "#src/core/results/verdict-report.ts";
 import type { ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { listMetricChanges, type MetricChange } from "#src/core/risks/metric-changes.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { findById, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { formatMaxRate, roundDown } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -50,7 +50,7 @@ const sloKey = (slo: SloResult): string => `${sloMetric(slo)} ${slo.type === "bu
 /** Describes the worst missed SLO that improves. During an overload, SLO results only restate the overload. */
 function sloChange(design: Design, { before, after }: ReportChange): string | null {
   if (before.verdict.overloaded) return null;
-  const later = new Map(after.verdict.slos.map((slo) => [sloKey(slo), slo]));
+  const later = keyBy(after.verdict.slos, sloKey);
   for (const slo of missedSlos(before.verdict)) {
     const next = later.get(sloKey(slo));
     if (next?.actual == null) continue;
@@ -87,7 +87,7 @@ function capacityChange(design: Design, risks: readonly Risk[], { before, after 
 function downtimeChange(design: Design, { before, after }: ReportChange): string | null {
   const best = maxBy(
     headlineJourneys(before, "availability")
-      .map((from) => ({ from, to: after.journeys.find(({ id }) => id === from.id) ?? from }))
+      .map((from) => ({ from, to: findById(after.journeys, from.id) ?? from }))
       .filter(
         ({ from, to }) =>
           from.downtimeMinutesPerYear > to.downtimeMinutesPerYear * minFactor &&

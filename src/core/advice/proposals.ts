@@ -15,7 +15,7 @@ import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts"
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -134,7 +134,7 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
     const namesOf = (ids: readonly string[]): string[] => unique(ids.map((id) => nodeName(design, ownerId(id))));
     const nodes = namesOf(edits.flatMap(({ nodeSettings = {} }) => Object.keys(nodeSettings)));
     const calls = edits.flatMap(({ edgeSettings, edgeTargets, newEdges = [] }) => [
-      ...Object.keys({ ...edgeSettings, ...edgeTargets }).flatMap((id) => design.edges.get(id) ?? []),
+      ...lookUpAll(design.edges, Object.keys({ ...edgeSettings, ...edgeTargets })),
       ...newEdges,
     ]);
     const callees = namesOf(calls.map(({ target }) => target).filter((id) => design.nodes.has(id)));

@@ -8,6 +8,7 @@ import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -48,6 +49,6 @@ export function runSupportingAnalysis(
 
 /** Computes the likely ranges, with a band for each journey on the report's latency chart. */
 export function rangesForReport(state: SolvedState, shown: AnalysisReport): LikelyRanges {
-  const journeys = chartedJourneys({ report: shown }).map(({ id }) => id);
+  const journeys = idsOf(chartedJourneys({ report: shown }));
   return likelyRanges(state, { shown, journeys, withBands: true, isForText: true });
 }

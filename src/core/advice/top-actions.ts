@@ -10,9 +10,10 @@ import { missedSlos, sloUsage } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
-import { ascending, runToEnd } from "#src/core/util/collections.ts";
+import { ascending, joinNonEmpty, runToEnd } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
@@ -85,7 +86,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       const warnings = runToEnd(describeWorsenedAnswers(current.state, variant.design)).join(" ").slice(0, -1);
       actions.push({
         title: proposal.title,
-        benefit: [describeBenefit(variant.design, proposal.risks, change), warnings].filter(Boolean).join(". "),
+        benefit: joinNonEmpty([describeBenefit(variant.design, proposal.risks, change), warnings], ". "),
         monthlyCost: addedCost(proposal, change),
         riskKeys: proposal.risks.map(findingKey),
         edits: proposal.edits,
@@ -213,7 +214,7 @@ const minProgress = 0.1;
 /** Measures each way to fail, most serious first. Each value is 0 only if the design doesn't fail that way. */
 function shortfallOf({ verdict, nodes }: AnalysisReport): readonly number[] {
   const sumOfLogs = (ratios: readonly number[]): number =>
-    ratios.reduce((sum, ratio) => sum + 0.01 + Math.log(Math.min(unboundedRatio, Math.max(1, ratio))), 0);
+    ratios.reduce((sum, ratio) => sum + 0.01 + Math.log(clamp(ratio, 1, unboundedRatio)), 0);
   const overloads = nodes.flatMap(({ saturated, waitsFor, unclippedUtilization, offeredUtilization, limitBasis }) => {
     const demand = Math.max(unclippedUtilization, limitBasis === "quota" ? offeredUtilization : 0);
     return waitsFor === null && (saturated || demand >= 1) ? [demand] : [];

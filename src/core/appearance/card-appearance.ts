@@ -3,6 +3,7 @@ import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { type LoadState, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
@@ -73,7 +74,7 @@ export function barAt({ bar, providerBar = null }: CardAppearance, level: NodeDe
 export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardAppearance {
   const count = machineCount(node, kind);
   return {
-    name: node.name ?? node.id,
+    name: recordName(node),
     product: unnamedProductOf(node, kind),
     caption: count > 1 || chosenMachineOf(node, kind) ? nodeCaption(node, kind) : "",
     category: cardCategoryOf(kind.category),
@@ -89,7 +90,7 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   const { facts, metrics, reportFacts, isBottleneck = false } = inputs;
   const sized = withoutReplacedStandbys(node, facts.drawnReaders);
   const card: CardAppearance = {
-    name: node.name ?? node.id,
+    name: recordName(node),
     product: unnamedProductOf(node, kind),
     caption: cardCaption(sized, kind, inputs),
     category: cardCategoryOf(kind.category),

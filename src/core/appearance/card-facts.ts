@@ -2,6 +2,7 @@ import { drawnReaders } from "#src/core/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { addTo, getOrCreate } from "#src/core/util/collections.ts";
@@ -30,7 +31,7 @@ export function designFactsOf(design: Design, catalog: Catalog, id: string): Des
 
 function collectDesignFacts(design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> {
   const { nodes, edges, journeys } = design;
-  const roleOf = (id: string) => catalog.get(nodes.get(id)?.kind ?? "")?.role;
+  const roleOf = (id: string) => kindOfNode({ nodes }, catalog, id)?.role;
   const journeyCounts = new Map<string, number>();
   for (const { source } of journeys.values()) addTo(journeyCounts, source, 1);
   const hasOnlyBrokerCallers = new Map<string, boolean>();

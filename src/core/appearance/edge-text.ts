@@ -55,7 +55,7 @@ function dependsOnCacheForWrites(
     (other) =>
       other.source === source &&
       other.settings?.["operation"] === "read" &&
-      catalog.get(nodes.get(other.target)?.kind ?? "")?.role === "cache",
+      kindOfNode({ nodes }, catalog, other.target)?.role === "cache",
   );
 }
 

@@ -4,12 +4,13 @@ import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { descending, unique } from "#src/core/util/collections.ts";
 
 /** Returns the products that a component runs, best match first. A product in its name overrides the stored one. */
 export function productsOf(node: DesignNode, kind: ComponentKind): readonly string[] {
-  const named = productsInName(node.name ?? node.id, kind);
+  const named = productsInName(recordName(node), kind);
   if (named.length > 0 || node.product === undefined) return named;
   // A guessed type can change with any keystroke of a rename, so hide a product that no longer fits instead of
   // clearing it.
@@ -18,7 +19,7 @@ export function productsOf(node: DesignNode, kind: ComponentKind): readonly stri
 
 /** Returns a component's product if its name doesn't already show it. */
 export function unnamedProductOf(node: DesignNode, kind: ComponentKind): string | undefined {
-  if (node.product === undefined || productsInName(node.name ?? node.id, kind).length > 0) return undefined;
+  if (node.product === undefined || productsInName(recordName(node), kind).length > 0) return undefined;
   return productsOf(node, kind)[0];
 }
 

@@ -1,7 +1,7 @@
 import { type LiveNode, shardsDownOf } from "#src/core/metrics/simulation/live-state.ts";
 import { type LoadState, utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 
 export interface Bar {
   /** The filled fraction, rounded to 1% so that an invisible change doesn't render the card again. */
@@ -39,7 +39,7 @@ function groupedBars(loads: readonly (number | null)[]): readonly Bar[] {
   const startOf = (bar: number): number => Math.floor((bar * loads.length) / length);
   return Array.from({ length }, (_, bar): Bar => {
     const group = loads.slice(startOf(bar), startOf(bar + 1));
-    return group.includes(null) ? { fill: 0, state: "down" } : utilizationBar(Math.max(...group.map(Number)));
+    return group.includes(null) ? { fill: 0, state: "down" } : utilizationBar(maxOf(group, Number));
   });
 }
 

@@ -1,6 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { createSketch, type SketchNode } from "#src/core/inference/sketch.ts";
-import { appendTo, indexById } from "#src/core/util/collections.ts";
+import { appendTo, indexById, lookUpAll } from "#src/core/util/collections.ts";
 
 type Index = ReadonlyMap<string, readonly DesignEdge[]>;
 
@@ -23,7 +23,7 @@ export function callsAt({ edges }: Design, end: "source" | "target", id: string)
 /** Returns a component and its outgoing calls as the inference rules see them. */
 export function sketchCaller(design: Design, id: string): SketchNode | undefined {
   const edges = callsAt(design, "source", id);
-  const nodes = [id, ...edges.map(({ target }) => target)].flatMap((each) => design.nodes.get(each) ?? []);
+  const nodes = lookUpAll(design.nodes, [id, ...edges.map(({ target }) => target)]);
   const neighbors = {
     nodes: indexById(nodes),
     edges: indexById(edges),

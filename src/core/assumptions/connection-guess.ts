@@ -3,6 +3,7 @@ import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts"
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import { edgeUsesOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -119,7 +120,7 @@ export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeRe
 }
 
 function roleOf({ nodes }: Design, id: string): string | undefined {
-  return catalog.get(nodes.get(id)?.kind ?? "")?.role;
+  return kindOfNode({ nodes }, catalog, id)?.role;
 }
 
 /** Returns the other calls from the edge's source to components with this role. */

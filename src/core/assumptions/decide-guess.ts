@@ -8,6 +8,7 @@ import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
+import { hasKeys, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type GuessKey, guessTableOf, isTraitGuess } from "./guess.ts";
@@ -38,7 +39,7 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
       const stored = drawnOnly === undefined ? { ...edge, settings: { ...edge.settings, ...settings } } : edge;
       edges.set(record, confirmGuesses(stored, trafficKeys(stored)));
     } else if (type === "targets") {
-      for (const call of Object.keys(values).flatMap((id) => edges.get(id) ?? []))
+      for (const call of lookUpAll(edges, Object.keys(values)))
         edges.set(call.id, confirmGuesses(call, ["targetGroup"]));
     } else if (node !== undefined) nodes.set(record, confirmGuesses(node, Object.keys(values)));
   }
@@ -67,7 +68,7 @@ function preserveTraffic(before: Design, accepted: Design): Design {
     const changed = [...current.edges.values()].filter((edge) => {
       const after = inferred.edges.get(edge.id);
       const isSame = sameJson(after?.settings, edge.settings) && after?.drawnOnly === edge.drawnOnly;
-      return !isSame && Object.keys(edge.guessed ?? {}).length > 0;
+      return !isSame && hasKeys(edge.guessed ?? {});
     });
     if (changed.length === 0) return inferred;
     current = withEdges(current, changed.map(confirmAll));

@@ -6,7 +6,7 @@ import { reconnectEdge, reverseEdge } from "#src/core/design/commands/rewire-com
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyName, recordName } from "#src/core/design/names.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
@@ -103,7 +103,7 @@ function describeProposal(proposal: Proposal): TrafficWarning {
   };
 }
 
-const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;
+const nameOf = ({ record }: SketchNode): string => recordName(record);
 
 const inOrder =
   (edits: readonly Edit[]): Edit =>

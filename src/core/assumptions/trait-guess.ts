@@ -1,5 +1,5 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { connectionName } from "#src/core/design/names.ts";
+import { connectionName, recordName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { type TraitId, traitIds } from "#src/core/design/traits.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
@@ -92,7 +92,7 @@ export function guessedTraits(design: Design, owner: TraitOwner): ReadonlyMap<Tr
 }
 
 export function formatTraitOwner(design: Design, owner: TraitOwner): string {
-  return "target" in owner ? connectionName(design, owner) : (owner.name ?? owner.id);
+  return "target" in owner ? connectionName(design, owner) : recordName(owner);
 }
 
 /** Returns one guess for a record's traits. It omits those that only interviews read, which no analysis depends on. */

@@ -1,4 +1,5 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -59,7 +60,7 @@ export function tryAlternatives(
 }
 
 function worstJourneyThrough({ analysis, report }: Variant, id: string): OutageReport | undefined {
-  const node = analysis.compiled.resolved.nodeById.get(id)?.index ?? -1;
+  const node = nodeIndexOf(analysis.compiled.resolved, id);
   return maxBy(
     report().journeys.filter((_, index) => analysis.loadIndependent.nodesOfJourney[index]?.includes(node)),
     (item) => item.downtimeMinutesPerYear,

@@ -4,7 +4,7 @@ import type { LatencyKey } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { ascending, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { countLoadLevels, fitCapacity, hasKnee, hasMeasuredCapacity } from "./fit-capacity.ts";
@@ -238,7 +238,7 @@ function raiseLimits(draft: FitDraft, skippedId: string | null): Result<readonly
       )
       // A component that only waits for a saturated one recovers with it.
       .filter(({ node, resource, waitsFor }) => !waitsFor && (node !== skippedId || resource !== "servers"))
-      .sort((a, b) => a.load - b.load);
+      .sort(ascending(({ load }) => load));
     if (exceeded.length === 0) break;
     const done = new Set<string>();
     for (const { node: id, load, resource, rate } of exceeded) {

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 export interface Parameter {
@@ -47,7 +47,7 @@ export function fitLeastSquares(parameters: readonly Parameter[], residualsAt: R
         normal,
         columns.map((column) => -dot(column, base)),
       );
-      const scale = Math.min(1, maxStep / Math.max(...step.map(Math.abs)));
+      const scale = Math.min(1, maxStep / maxOf(step, Math.abs));
       const next = limit(current.map((value, index) => value + scale * (step[index] ?? 0)));
       const found = residualsAt(next);
       const isBetter = found !== null && errorOf(found) < errorOf(base);

@@ -7,7 +7,7 @@ import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { descending, indexById, sumBy } from "#src/core/util/collections.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
 
@@ -111,7 +111,7 @@ function journeyTraffic(design: Design, id: string): Traffic {
 /** Sends the component its usual mix of journeys directly, so that its callers add no latency and limit no traffic. */
 function directTraffic(design: Design, catalog: Catalog, id: string, journeyCount: number): Traffic {
   const visits = visitsByJourney(design, catalog, id);
-  const main = visits.toSorted((a, b) => b.perSecond - a.perSecond).slice(0, journeyCount);
+  const main = visits.toSorted(descending(({ perSecond }) => perSecond)).slice(0, journeyCount);
   if (main.length === 0) main.push({ journey: { id: generatorId, source: "" }, perSecond: 1, work: 1 });
   const total = (list: readonly Visits[]) => sumBy(list, ({ perSecond }) => perSecond);
   const work = Object.fromEntries(main.map((entry) => [entry.journey.id, entry.work]));

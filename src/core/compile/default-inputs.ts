@@ -9,7 +9,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import type { InputReference } from "#src/core/results/likely-ranges.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, hasKeys } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { isLinkedToRequirements } from "./journey-rates.ts";
 import { requiredRates } from "./requirement-estimates.ts";
@@ -59,7 +59,7 @@ export function findDefaultInputs({ resolved, model }: CompiledDesign, design: D
 export function knownSettingTest(node: DesignNode, preset: Preset | null): (key: string) => boolean {
   const entered = userSettings(node);
   // Choosing a product from the palette copies its defaults into the settings. One equal value is a coincidence.
-  const isCopied = Object.keys(preset?.settings ?? {}).length > 1 && Object.keys(node.guessed ?? {}).length === 0;
+  const isCopied = Object.keys(preset?.settings ?? {}).length > 1 && !hasKeys(node.guessed ?? {});
   return (key) =>
     node.ranges?.[key] !== undefined ||
     (key in entered && calibrationStatusOf(node, key) === null && !(isCopied && key in (preset?.settings ?? {})));

@@ -1,9 +1,10 @@
 import type { Design } from "#src/core/design/document.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { ascending, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { isBypassable } from "./link/failed-targets.ts";
 import { visitContext } from "./link/visit-context.ts";
-import { edgesForJourney, isCacheCondition } from "./resolve/call-conditions.ts";
+import { edgesForJourney } from "./resolve/call-conditions.ts";
 import { groupByOrder } from "./resolve/call-group.ts";
 import { type CallLinker, meanCalls } from "./resolve/call-plan.ts";
 import { groupCopies, picksOneTarget } from "./resolve/copies.ts";
@@ -159,7 +160,7 @@ function cacheConditionOf(
   call: ResolvedEdge,
   calls: readonly ResolvedEdge[],
 ): ResolvedEdge | null {
-  if (!isCacheCondition(call)) return null;
+  if (!isCacheCondition(call.condition)) return null;
   if (call.of === node.node.id) return operations.includes("read") ? call : null;
   const isRead = ({ operation }: ResolvedEdge) =>
     operation === null ? operations.includes("read") : operation === "read";

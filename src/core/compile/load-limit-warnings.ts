@@ -1,4 +1,5 @@
 import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "./compile-design.ts";
 
@@ -18,7 +19,7 @@ export function findLoadLimitWarnings(
 ): readonly string[] {
   const [first] = saturationLoads;
   if (first?.upperBound === undefined) return [];
-  const atMost = Math.min(...saturationLoads.map((entry) => entry.upperBound ?? entry.load));
+  const atMost = minOf(saturationLoads, (entry) => entry.upperBound ?? entry.load);
   if (first.load >= (1 - TYPICAL_ERROR) * atMost) return [];
   const name = (model.nodeNames ?? model.nodeIds)[first.node];
   return [

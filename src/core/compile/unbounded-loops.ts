@@ -1,10 +1,11 @@
 import type { Problem } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, isCallLoop, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
@@ -48,7 +49,7 @@ export function findEndlessRoute({ model, resolved }: CompiledDesign): Problem |
       return {
         code: "unbounded-call-loop",
         path: listedCallPath(resolved.design, journey.id, edge.source.node.id, callIndex),
-        message: `The route of ${journey.name ?? journey.id} never ends: ${caller} calls ${target}, which leads back to ${caller}.`,
+        message: `The route of ${recordName(journey)} never ends: ${caller} calls ${target}, which leads back to ${caller}.`,
         expected: `a route without this call, a lower percentage, or the "Ends a loop" setting on its connection`,
       };
     }
@@ -119,7 +120,7 @@ function unboundedHops(
 
 /** @param loop Node IDs in call order. The last node calls the first. */
 export function unboundedLoopError(resolved: ResolvedDesign, loop: readonly string[]): Problem {
-  const nodes = loop.flatMap((id) => resolved.nodeById.get(id) ?? []);
+  const nodes = lookUpAll(resolved.nodeById, loop);
   const names = nodes.map(nameOf);
   return {
     code: "unbounded-call-loop",

@@ -1,5 +1,6 @@
 import { configuredReplicas, maxReplicas } from "#src/core/component-api/replication.ts";
 import type { Journey } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { modelsBursts } from "#src/core/engine/solve/burst-delays.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
@@ -162,15 +163,15 @@ export function nodeWarnings({ node, serving, cache }: ResolvedNode): {
   return {
     order:
       serving?.discipline === "last-come"
-        ? `${node.name ?? node.id} serves the newest request first (LIFO). Its mean queueing delay is correct, but the percentiles assume FIFO.`
+        ? `${recordName(node)} serves the newest request first (LIFO). Its mean queueing delay is correct, but the percentiles assume FIFO.`
         : null,
     shedding:
       hasQueue && serving.shedAfterMs !== null
-        ? `The analysis ignores load shedding: ${node.name ?? node.id} drops requests that wait ${serving.shedAfterMs} ms, but the metrics include no drops.`
+        ? `The analysis ignores load shedding: ${recordName(node)} drops requests that wait ${serving.shedAfterMs} ms, but the metrics include no drops.`
         : null,
     coalescing:
       cache?.content.coalescesMisses === true && cache.computed !== null
-        ? `Rates and latencies ignore request coalescing at ${node.name ?? node.id}. Every cache miss counts as a fetch.`
+        ? `Rates and latencies ignore request coalescing at ${recordName(node)}. Every cache miss counts as a fetch.`
         : null,
   };
 }

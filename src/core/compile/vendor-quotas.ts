@@ -3,7 +3,7 @@ import type { Design, Settings } from "#src/core/design/document.ts";
 import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { appendTo, getOrCreate, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { minimumUtilizations } from "./auto-size-counts.ts";
@@ -169,7 +169,7 @@ function poolsOf(nodes: readonly ResolvedNode[], design: Design): (member: Membe
 }
 
 function withDefaults(resolved: ResolvedNode, defaults: Settings): ResolvedNode {
-  if (Object.keys(defaults).length === 0) return resolved;
+  if (!hasKeys(defaults)) return resolved;
   const { node, kind } = resolved;
   const rawSettings = { ...node.settings, ...defaults, ...userSettings(node) };
   if (kind.check(rawSettings).length > 0) return resolved;

@@ -1,5 +1,6 @@
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ComponentKind, EdgeHints } from "./kind.ts";
+import { isStoreRole } from "./visit-context.ts";
 
 /** A component as its callers see it. */
 export interface Callee {
@@ -40,8 +41,7 @@ export function storesBehind<Node extends Callee>(target: Node, targetsOf: Targe
   for (const node of reached) {
     const { role, category } = node.kind;
     const targets = role === "router" ? targetsOf(node) : [];
-    if (role === "store" || role === "replica" || (role === "router" && targets.length === 0 && category === "data"))
-      stores.push(node);
+    if (isStoreRole(role) || (role === "router" && targets.length === 0 && category === "data")) stores.push(node);
     else if (targets.length === 0) return null;
     for (const next of targets) reached.add(next);
   }

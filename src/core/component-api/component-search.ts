@@ -110,7 +110,7 @@ function searchKind(kind: ComponentKind, query: string): KindMatches | null {
       const tieBreaker = match === 1 ? 1 - query.length / text.length : index / kind.keywords.length;
       return { text, rank: rankOf(match, tieBreaker) };
     })
-    .sort((first, second) => first.rank - second.rank);
+    .sort(ascending(({ rank }) => rank));
   const entry = findEntries(splitWords(query)).find((found) => found.kind === kind.id && found.scope !== "preset-only");
   const presets = matchPresets(kind, query, entry?.nameClass === "product" ? entry.preset : null);
   // If two types share a keyword, prefer the type that the table of known names assigns to it.

@@ -2,6 +2,7 @@ import * as v from "valibot";
 import {
   byDefinition,
   choice,
+  defined,
   derivedQuantity,
   optionalQuantity,
   published,
@@ -127,7 +128,7 @@ function servingEntries(defaults: ServingDefaults) {
       minimum: 0,
       maximum: 100,
       help: "Standard deviation divided by the mean. 0 is constant, 1 is exponential, and above 1 is long-tailed.",
-      source: { text: "At 1, a component with Poisson arrivals is exactly an M/M/c queue.", confidence: "definition" },
+      source: defined("At 1, a component with Poisson arrivals is exactly an M/M/c queue."),
       group: queueingGroup,
       advanced: true,
     }),
@@ -187,10 +188,9 @@ function servingEntries(defaults: ServingDefaults) {
       minimum: 1e-3,
       maximum: 1e12,
       help: "Mean time before a queued request gives up and fails (Erlang-A). If not set, requests wait indefinitely. Has no effect with processor sharing.",
-      source: {
-        text: "Garnett, Mandelbaum, and Reiman 2002: the time until abandonment is exponential and independent of the wait.",
-        confidence: "definition",
-      },
+      source: defined(
+        "Garnett, Mandelbaum, and Reiman 2002: the time until abandonment is exponential and independent of the wait.",
+      ),
       group: queueingGroup,
       advanced: true,
     }),
@@ -200,10 +200,9 @@ function servingEntries(defaults: ServingDefaults) {
       minimum: 0,
       maximum: 1e12,
       help: "Requests that queued for longer than this are dropped when dequeued. If not set, none are dropped. Affects only simulations, and the analysis shows a warning. Has no effect with processor sharing.",
-      source: {
-        text: "Off by default. CoDel (Nichols and Jacobson 2012) and services based on it drop requests after 5 to 100 ms.",
-        confidence: "definition",
-      },
+      source: defined(
+        "Off by default. CoDel (Nichols and Jacobson 2012) and services based on it drop requests after 5 to 100 ms.",
+      ),
       group: queueingGroup,
       advanced: true,
     }),
@@ -214,10 +213,9 @@ function servingEntries(defaults: ServingDefaults) {
       minimum: 0,
       maximum: 1,
       help: "Percentage of an instance's work that's serialized, for example by locks. The speedup at concurrency n is n / (1 + contention·(n − 1) + coherency·n·(n − 1)). Has no effect with blocking I/O.",
-      source: {
-        text: "Gunther 1993, universal scalability law. 0 means linear scaling. Measured values range from 0.01 to 0.1.",
-        confidence: "definition",
-      },
+      source: defined(
+        "Gunther 1993, universal scalability law. 0 means linear scaling. Measured values range from 0.01 to 0.1.",
+      ),
       group: capacityGroup,
       advanced: true,
     }),
@@ -228,10 +226,7 @@ function servingEntries(defaults: ServingDefaults) {
       minimum: 0,
       maximum: 1,
       help: "Overhead per pair of concurrency slots for keeping shared data consistent. Throughput falls once concurrency exceeds √((1 − contention) / coherency). Has no effect with blocking I/O.",
-      source: {
-        text: "Gunther 1993, universal scalability law. Measured values range from 0.0001 to 0.01.",
-        confidence: "definition",
-      },
+      source: defined("Gunther 1993, universal scalability law. Measured values range from 0.0001 to 0.01."),
       group: capacityGroup,
       advanced: true,
     }),

@@ -12,6 +12,10 @@ export type Role =
   | "external" // Represents a third-party service.
   | "container"; // Groups other nodes.
 
+export function isStoreRole(role: Role | undefined): role is "store" | "replica" {
+  return role === "store" || role === "replica";
+}
+
 /**
  * Building blocks that a component type combines into its request handler. They already refer to the node's queues and
  * edges, so one type never depends on another.

@@ -1,4 +1,4 @@
-import { groupBy, indexById, minBy } from "#src/core/util/collections.ts";
+import { groupBy, indexById, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { omit } from "./commands/command-result.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
@@ -83,7 +83,7 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: Is
     .map((node) => (isRoot.has(node.id) ? omit(node, "parent") : node));
   const edges = edgesAmong(design, included);
   const pinned = [...design.annotations.values()].filter(({ pinnedTo }) => included.has(pinnedTo ?? ""));
-  const before = boundingBoxOf(roots.flatMap((id) => boxes.get(id) ?? []));
+  const before = boundingBoxOf(lookUpAll(boxes, roots));
   const fixedBoxes = [
     ...[...boxes].flatMap(([id, box]) => (included.has(id) || design.nodes.get(id)?.parent !== parent ? [] : [box])),
     ...annotations.flatMap(({ annotation: { type, pinnedTo, parent }, box }) =>

@@ -1,4 +1,4 @@
-import { definedFields, idsOf, unique } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, idsOf, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
 import type { Design, RecordOf, Requirements, Table, TableName } from "./document.ts";
@@ -72,7 +72,7 @@ export function invertChange(change: Change): Change {
 }
 
 export function isEmpty(change: Change): boolean {
-  return Object.keys(change).length === 0;
+  return !hasKeys(change);
 }
 
 function diffValues<Value>(before: Value, after: Value): Pair<Value> | undefined {

@@ -1,4 +1,4 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, lookUpAll } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Annotation, Design, Position } from "./document.ts";
@@ -66,7 +66,7 @@ export function withAnnotationMoves(
   for (const frame of frames) {
     const contents = itemsInFrame(design, before, frame.id);
     if (contents.every((id) => sameJson(before.get(id), after.get(id)))) continue;
-    const bounds = boundingBoxOf(contents.flatMap((id) => after.get(id) ?? []));
+    const bounds = boundingBoxOf(lookUpAll(after, contents));
     const box = padded(bounds, framePadding.side, framePadding.top);
     after.set(frame.id, box);
     setPosition(frame, box);

@@ -1,4 +1,4 @@
-import { unique } from "#src/core/util/collections.ts";
+import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isPlainRecord, ownField } from "./json-value.ts";
 import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
@@ -64,7 +64,7 @@ function mergeFields(
       );
       // Keep `guessed` even if it's empty, because its presence enables inference for the record.
       const staysEmpty = depth === null && key === "guessed" && ownField(after, key) !== undefined;
-      set(key, Object.keys(inner).length === 0 && !staysEmpty ? undefined : inner);
+      set(key, !hasKeys(inner) && !staysEmpty ? undefined : inner);
       continue;
     }
     const keys = depth === null && positionFields.includes(key) ? positionFields : [key];

@@ -3,6 +3,10 @@ import { parseZoneId } from "./ids.ts";
 import { limits } from "./limits.ts";
 import { isDerivedId, ownerId } from "./replica-set-id.ts";
 
+export function recordName({ id, name }: { readonly id: string; readonly name?: string | undefined }): string {
+  return name ?? id;
+}
+
 /** Returns a node's name, or its ID if it has no name. */
 export function nodeName({ nodes }: Pick<Design, "nodes">, id: string): string {
   const zone = nodes.has(id) ? null : parseZoneId(id);

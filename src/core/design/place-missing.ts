@@ -1,4 +1,4 @@
-import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { groupBy, maxOf, minOf } from "#src/core/util/collections.ts";
 import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box, Size } from "./geometry/box.ts";
 import { translate, zeroPoint } from "./geometry/box.ts";
@@ -71,5 +71,5 @@ export function placeMissing(design: Design, isContainer: IsContainer = () => fa
 
 function cornerBelow(boxes: readonly Box[], container: DesignNode | null): Position {
   if (boxes.length === 0) return originIn(container);
-  return { x: Math.min(...boxes.map(({ x }) => x)), y: maxOf(boxes, ({ y, height }) => y + height) + rowGap };
+  return { x: minOf(boxes, ({ x }) => x), y: maxOf(boxes, ({ y, height }) => y + height) + rowGap };
 }

@@ -1,4 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys } from "#src/core/util/collections.ts";
 
 /** The available price lists. "neutral" isn't tied to a cloud provider. */
 export const priceListNames = ["neutral", "aws", "google-cloud", "azure"] as const;
@@ -82,7 +82,7 @@ export interface Prices {
 /** Returns the `prices` field to spread into a design, or an empty object if nothing is set. */
 export function pricesField(prices: Prices | undefined): { readonly prices?: Prices } {
   const { list, discount, own = {} } = prices ?? {};
-  const hasOverrides = Object.keys(own).length > 0;
+  const hasOverrides = hasKeys(own);
   if (list === undefined && discount === undefined && !hasOverrides) return {};
   return { prices: { ...definedFields({ list, discount }), ...(hasOverrides ? { own } : {}) } };
 }

@@ -154,3 +154,11 @@ export const canvasTables: readonly TableName[] = ["nodes", "edges", "annotation
 export function forEachTable<Value>(valueOfTable: (name: TableName) => Value): Record<TableName, Value> {
   return Object.fromEntries(tableNames.map((name) => [name, valueOfTable(name)])) as Record<TableName, Value>;
 }
+
+export function canvasItemCount({ nodes, annotations }: Pick<Design, "nodes" | "annotations">): number {
+  return nodes.size + annotations.size;
+}
+
+export function isCacheCondition(condition: unknown): condition is "hit" | "miss" {
+  return condition === "hit" || condition === "miss";
+}

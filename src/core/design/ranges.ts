@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { hasKeys } from "#src/core/util/collections.ts";
 import type { DesignEdge, DesignNode, Journey, Ranges, SettingRange } from "./document.ts";
 import { edgeSettingFields, edgeSettingsSchema } from "./edge-settings.ts";
 import type { KindDirectory } from "./kind-directory.ts";
@@ -58,7 +59,7 @@ export function adjustNodeRanges(node: DesignNode, kinds: KindDirectory): Design
     (name) => kinds.numberOf(node.kind, node.settings ?? {}, name),
     (name, value) => checkRangeBound(node, name, value, kinds).length === 0,
   );
-  return Object.keys(adjusted).length === 0 ? rest : { ...rest, ranges: adjusted };
+  return hasKeys(adjusted) ? { ...rest, ranges: adjusted } : rest;
 }
 
 /** Updates an edge's uncertainty ranges after its settings change. */
@@ -66,7 +67,7 @@ export function adjustEdgeRanges(edge: DesignEdge): DesignEdge {
   const { ranges, ...rest } = edge;
   if (ranges === undefined) return edge;
   const adjusted = adjustRanges(ranges, (name) => edgeNumberOf(edge.settings, name), isValidEdgeSetting);
-  return Object.keys(adjusted).length === 0 ? rest : { ...rest, ranges: adjusted };
+  return hasKeys(adjusted) ? { ...rest, ranges: adjusted } : rest;
 }
 
 /** Updates a journey's uncertainty range after its rate changes. */

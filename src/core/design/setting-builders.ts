@@ -70,10 +70,7 @@ function fieldOf<const Control extends Pick<FieldDescription, "unit" | "input" |
 }
 
 /** The source for a default that is true by definition rather than measured. */
-export const byDefinition: SettingSource = {
-  text: "By definition.",
-  confidence: "definition",
-};
+export const byDefinition: SettingSource = defined("By definition.");
 
 export function estimate(text: string): SettingSource {
   return { text, confidence: "estimate", date: "2026-11" };

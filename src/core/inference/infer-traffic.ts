@@ -1,7 +1,7 @@
 import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { idsOf, indexById } from "#src/core/util/collections.ts";
+import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
 import { guessFromLabels } from "./rules/guess-from-labels.ts";
@@ -77,7 +77,7 @@ function completeEdge({ record, values, rules }: SketchEdge): DesignEdge {
   const { drawnOnly, ...settings } = Object.fromEntries(values);
   return {
     ...bare,
-    ...(Object.keys(settings).length > 0 && { settings }),
+    ...(hasKeys(settings) && { settings }),
     guessed: Object.fromEntries(rules),
     ...(typeof drawnOnly === "boolean" && { drawnOnly }),
   };

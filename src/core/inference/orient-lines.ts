@@ -1,5 +1,5 @@
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { appendTo, groupBy, minBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { isConsumerKind, roleOf } from "./sketch.ts";
 
 /** A call, or a line with two arrowheads or none. Either end can be a group. */
@@ -100,7 +100,7 @@ function measureDepths(
   const brokers = new Set<string>();
   for (let depth = 0; level.size > 0; depth++) {
     for (const id of level) depths.set(id, depth);
-    const found = [...level].flatMap((id) => next.get(id) ?? []).filter((id) => !depths.has(id));
+    const found = lookUpAll(next, [...level]).filter((id) => !depths.has(id));
     for (const id of found) if (roleOf(kindOf(id)) === "broker") brokers.add(id);
     level = new Set(found.filter((id) => !brokers.has(id)));
     if (level.size === 0) level = new Set([...brokers].filter((id) => !depths.has(id)));

@@ -3,7 +3,8 @@ import { hostingsFor } from "#src/core/component-api/deployment/hostings.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
-import { definedFields, unique } from "#src/core/util/collections.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { definedFields, descending, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { parseName } from "./names/parse-name.ts";
 import { presetForName } from "./names/preset-for-name.ts";
@@ -69,7 +70,7 @@ export function replaceProductInName(name: string, product: string): string {
   const productsOf = (text: string) => parseName(text).entries.filter(({ nameClass }) => nameClass === "product");
   const forms = productsOf(name)
     .flatMap((entry) => entry.forms)
-    .sort((a, b) => b.length - a.length)
+    .sort(descending(({ length }) => length))
     .map((form) => form.replace(/[^\p{L}\d]+/gu, "[\\W_]?"));
   if (forms.length === 0) return name;
   // Without its vendor, a name can mean another product, as with "Amazon OpenSearch".
@@ -94,7 +95,6 @@ export function supportsDatabase(proxy: DesignNode, database: Pick<DesignNode, "
   if (proxy.kind !== "connection-pooler" && proxy.kind !== "query-cache") return true;
   const productOf = ({ product, settings }: typeof database): string =>
     [product, settings?.["productId"], settings?.["managedService"]].join(" ");
-  const [, databases] =
-    proxyDatabases.find(([name]) => name.test(`${proxy.name ?? proxy.id} ${productOf(proxy)}`)) ?? [];
+  const [, databases] = proxyDatabases.find(([name]) => name.test(`${recordName(proxy)} ${productOf(proxy)}`)) ?? [];
   return databases?.test(productOf(database)) ?? true;
 }

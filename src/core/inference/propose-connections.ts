@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import { tierOf } from "./orient-lines.ts";
 import { labeledOperation } from "./rules/guess-from-labels.ts";
@@ -68,7 +69,7 @@ export function proposeConnections(design: Design): readonly Proposal[] {
   return proposals;
 }
 
-const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;
+const nameOf = ({ record }: SketchNode): string => recordName(record);
 const holdsData = (node: SketchNode): boolean => isStore(node) || node.kind === "cache";
 const isCode = (node: SketchNode): boolean => isService(node) || ["undecided", "websocket-gateway"].includes(node.kind);
 const isFront = (node: SketchNode): boolean => tierOf(node.kind) < tierOf("service");

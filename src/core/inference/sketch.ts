@@ -1,9 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import type { EdgeHints } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeRule } from "./rule-ids.ts";
@@ -56,7 +58,7 @@ export function createSketch(
   for (const record of nodes.values()) {
     sketchNodes.set(record.id, {
       record,
-      name: tokenize(record.name ?? record.id),
+      name: tokenize(recordName(record)),
       kind: record.kind,
       role: roleOf(record.kind),
       isTypedByPosition: false,
@@ -177,7 +179,7 @@ export function dropDrawnOnlyEdges({ nodes }: Sketch): void {
 }
 
 export function isStore({ role }: SketchNode): boolean {
-  return role === "store" || role === "replica";
+  return isStoreRole(role);
 }
 
 /** Returns true for a database, cache, or broker. Only application code calls one, whereas any server has files and logs. */

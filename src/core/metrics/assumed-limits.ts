@@ -4,6 +4,7 @@ import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 
 /** The settings that define a rate limit or a connection limit, by component type. */
 const limitSettings: Readonly<Record<string, string>> = {
@@ -43,7 +44,7 @@ export function assumedLimitOf(node: DesignNode, metrics: NodeHeadline): string 
 
 export function hasAssumedLimit(design: Design, { nodes }: Pick<HeadlineReport, "nodes">, id: string): boolean {
   const node = design.nodes.get(ownerId(id));
-  const metrics = node?.guessed === undefined ? undefined : nodes.find((candidate) => candidate.id === id);
+  const metrics = node?.guessed === undefined ? undefined : findById(nodes, id);
   if (metrics?.limitBasis === "quota" && !metrics.saturated) return false;
   return node !== undefined && metrics !== undefined && assumedLimitOf(node, metrics) !== null;
 }

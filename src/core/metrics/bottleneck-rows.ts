@@ -4,7 +4,7 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { findById, indexById } from "#src/core/util/collections.ts";
 import { limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
 import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./text/utilization-text.ts";
@@ -71,7 +71,7 @@ function utilizationOf(
   if (point.resource === "servers" || point.resource === "rate-limit") return node?.demandUtilization ?? 0;
   // A pool's or link's reported utilization stops at 100%, so derive an overload from the saturation load.
   if (load >= point.load) return load / point.load;
-  return edges.find(({ id }) => id === point.edge)?.[point.resource]?.utilization ?? 0;
+  return findById(edges, point.edge)?.[point.resource]?.utilization ?? 0;
 }
 
 /** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */

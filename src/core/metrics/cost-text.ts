@@ -8,7 +8,7 @@ import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { appendTo, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { changeDigits, estimateDigits, roundedExcess } from "#src/core/util/precision.ts";
@@ -44,7 +44,7 @@ export function costsByElement(design: Design, { cost }: HeadlineReport): readon
       // A database's lines come before those of its replicas.
       return [{ id: first.id, of: first.of, name: costOwnerName(design, first), monthlyCost, lines }];
     })
-    .sort((first, second) => second.monthlyCost - first.monthlyCost);
+    .sort(descending(({ monthlyCost }) => monthlyCost));
 }
 
 export interface ResourceCost {
@@ -67,7 +67,7 @@ export function costsByResource({ cost }: { readonly cost: Pick<CostReport, "lin
         lines,
       }),
     )
-    .sort((first, second) => second.monthlyCost - first.monthlyCost);
+    .sort(descending(({ monthlyCost }) => monthlyCost));
 }
 
 /** Formats the sum of several lines as one product. Returns null if their prices differ. */
@@ -129,8 +129,8 @@ export function formatCostExclusions(design: Design, report: HeadlineReport): st
 /** Returns the IDs of the components with a missing cost, by whether they add anything to the total. */
 export function excludedComponents({ lines }: CostReport): Record<"unpriced" | "incomplete", readonly string[]> {
   const own = lines.filter(({ of }) => of === "node");
-  const priced = new Set(own.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0).map(({ id }) => id));
-  const ids = unique(own.filter(({ monthlyCost }) => monthlyCost === null).map(({ id }) => id));
+  const priced = new Set(idsOf(own.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0)));
+  const ids = unique(idsOf(own.filter(({ monthlyCost }) => monthlyCost === null)));
   return { unpriced: ids.filter((id) => !priced.has(id)), incomplete: ids.filter((id) => priced.has(id)) };
 }
 

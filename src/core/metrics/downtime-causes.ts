@@ -1,5 +1,5 @@
 import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 
 export interface DowntimeCause {
   /** The components that are down together. Empty for the entry that combines all smaller causes. */
@@ -20,7 +20,7 @@ export function downtimeCauses({ cutSets, downtimeMinutesPerYear }: OutageReport
     const key = nodes.join(" ");
     if (key !== "") byNodes.set(key, { nodeIds: nodes, fraction: (byNodes.get(key)?.fraction ?? 0) + shareOfDowntime });
   }
-  const causes = [...byNodes.values()].sort((first, second) => second.fraction - first.fraction);
+  const causes = [...byNodes.values()].sort(descending(({ fraction }) => fraction));
   // Causes can overlap in time, so their fractions can add up to more than 1.
   const total = Math.max(1, sumOf(causes));
   const largest = causes.slice(0, maxCauses);

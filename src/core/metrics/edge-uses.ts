@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { operationsAt } from "#src/core/compile/resolve/read-write-operations.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
@@ -36,7 +37,7 @@ export function reachedBy(design: Design, journeyId: string, startId?: string): 
 export function edgeUsesOf(current: Design, { id, source }: DesignEdge): readonly EdgeUse[] {
   const design = routingDesignOf(current);
   // A router can list a connection once per path, but each request takes only one path.
-  const isRouter = ["router", "cache"].includes(catalog.get(design.nodes.get(source)?.kind ?? "")?.role ?? "");
+  const isRouter = ["router", "cache"].includes(kindOfNode(design, catalog, source)?.role ?? "");
   return [...current.journeys.values()]
     .filter((journey) => reachedBy(design, journey.id).has(source))
     .map((journey) => ({

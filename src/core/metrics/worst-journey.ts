@@ -1,6 +1,6 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
-import { indexById, maxBy } from "#src/core/util/collections.ts";
+import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
@@ -39,7 +39,7 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   selectedId: string | null,
   metric: Metric,
 ): Journey | null {
-  const selected = report.journeys.find(({ id }) => id === selectedId);
+  const selected = findById(report.journeys, selectedId);
   if (selected !== undefined) return selected;
   const [{ verdict }, journeys] = [report, headlineJourneys(report, metric)];
   const hasSlo = (id: string): number => Number(verdict.slos.some((slo) => slo.type === metric && slo.journey === id));

@@ -3,7 +3,7 @@ import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import {
   accessEdges,
@@ -163,7 +163,7 @@ function addLookup(
   if (!siblings.some(({ hasExplicitOrder }) => hasExplicitOrder))
     return connect(design, caller.node.id, cacheId, settings, first.edge.id);
   // Inserting an edge would shift the default orders against the explicit ones, so append it with its own order.
-  const order = Math.min(...guarded.map((edge) => edge.order));
+  const order = minOf(guarded, (edge) => edge.order);
   for (const { edge } of order === 0 ? siblings.filter((other) => other.order === 0) : [])
     design = updateEdge(design, edge.id, { order: 0.5 });
   return connect(design, caller.node.id, cacheId, { ...settings, order: Math.max(order - 0.25, order / 2) });

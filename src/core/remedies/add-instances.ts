@@ -8,6 +8,7 @@ import { describeInstances, redundancyActions, redundantSettings } from "#src/co
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { countAtTarget, maxSkew, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
@@ -140,7 +141,7 @@ export function repartition(
   const stream = required(streams[0], "stream");
   // Multiples of 12 divide evenly among many consumer counts.
   const wanted = growth > 1 ? 12 * Math.ceil((1.2 * consumers * growth) / 12) : consumers;
-  const partitions = Math.min(wanted, ...streams.map(({ kind }) => maxPartitionsOf(kind)));
+  const partitions = minOf(streams, ({ kind }) => maxPartitionsOf(kind), wanted);
   const split = (design: Design, { node: { id }, quotas }: ResolvedNode): Design =>
     updateNode(design, id, {
       ...quotas?.find(({ control }) => control.setting === "partitions")?.control.pinned,

@@ -1,6 +1,7 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { maxInstancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -62,10 +63,6 @@ export function connectionUsage(compiled: CompiledDesign, traffic?: LoadedModel)
       limit: hasLimit ? maxConnections : assumedConnectionLimit * Number(instances),
     };
   });
-}
-
-export function maxInstancesOf({ serving }: ResolvedNode): number {
-  return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
 }
 
 function pooledConnections(resolved: ResolvedDesign, edge: ResolvedEdge): number {

@@ -2,7 +2,7 @@ import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { storesBehind } from "#src/core/component-api/cache-aside.ts";
 import { splitsRanges } from "#src/core/component-api/partitioning.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import type { RemedyContext } from "./remedy-context.ts";
 
 /** Whether a node is the primary of a database, as opposed to a replica, a disk, or a bucket. */
@@ -94,7 +94,7 @@ export function accessEdges(context: RemedyContext, database: ResolvedNode): rea
       else edges.push(edge);
     }
   }
-  return edges.sort((first, second) => first.index - second.index);
+  return edges.sort(ascending(({ index }) => index));
 }
 
 /** Returns the router that spreads a database's calls over it and its peers, or else the database. */

@@ -5,7 +5,7 @@ import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resol
 import type { Design, DesignNode, Journey, Settings } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -91,7 +91,7 @@ export class RemedyContext {
       const visited = required(model.nodeIds[node], "node");
       if (edge !== null || (operation === "write" ? visited : ownerId(visited)) !== id) continue;
       forEachStep(program, (step) => {
-        if ((step.op !== "work" && step.op !== "hold") || step.station !== this.compiled.stationOfNode[node]) return;
+        if (!usesStation(step) || step.station !== this.compiled.stationOfNode[node]) return;
         // A blocked thread does its own work first.
         const own = step.op === "work" ? step : step.body.op === "sequence" ? step.body.steps[0] : step.body;
         const meanMs = own?.op === "work" ? own.demand.meanMs : own?.op === "delay" ? own.time.meanMs : 0;

@@ -5,6 +5,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Need, Remedy } from "./remedy.ts";
 
@@ -33,7 +34,7 @@ export function fixOf(design: Design, remedy: Remedy): Fix {
       route.filter(({ caller }) => callers.has(caller)).map((entry) => ({ ...entry, journey: id })),
     ),
   };
-  const edit = Object.fromEntries(Object.entries(fields).filter(([, field]) => Object.keys(field).length > 0));
+  const edit = Object.fromEntries(Object.entries(fields).filter(([, field]) => hasKeys(field)));
   return { title: remedy.title, edit };
 }
 

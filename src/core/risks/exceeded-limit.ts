@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { formatDays, formatDurationMs, formatNumber, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 
@@ -39,7 +40,7 @@ export function findExceededLimit(design: Design, change: ReportChange, maxUtili
 
 /** Pairs each row after the change with the same row before it. */
 function paired<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): [Row, Row][] {
-  const earlier = new Map(before.map((row) => [keyOf(row), row]));
+  const earlier = keyBy(before, keyOf);
   return after.flatMap((row): [Row, Row][] => {
     const old = earlier.get(keyOf(row));
     return old === undefined ? [] : [[old, row]];

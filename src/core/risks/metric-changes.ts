@@ -3,6 +3,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatAvailability,
@@ -153,7 +154,7 @@ function journeyChanges(
         texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),
       );
     })
-    .sort((first, second) => second.size - first.size);
+    .sort(descending(({ size }) => size));
   return [true, false].flatMap((isBetter) => changes.find((change) => change.isBetter === isBetter) ?? []);
 }
 

@@ -1,7 +1,7 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, maxOf } from "#src/core/util/collections.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   hangingDependencyKey,
@@ -65,7 +65,7 @@ export function formatRiskCount(count: number): string {
 
 /** Every list of risks has this order. */
 export function rankByHarm(risks: readonly Risk[]): Risk[] {
-  const timeoutPriority = Math.max(0, ...risks.filter(isMissingTimeout).map(priorityOf));
+  const timeoutPriority = maxOf(risks.filter(isMissingTimeout), priorityOf, 0);
   // These failures are rare, so their expected minutes understate them.
   const weightOf = (risk: Risk): number => priorityOf(risk) + (isLastingHarm(risk) ? timeoutPriority : 0);
   return risks.toSorted(

@@ -9,7 +9,7 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
-import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, minOf, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
@@ -143,7 +143,7 @@ export class FluidNetwork implements TimingSource {
 
   /** Ends the time step. Returns the seconds until a queue is empty at these rates. */
   commit(seconds: number): number {
-    const untilEmpty = Math.min(...this.queues.map((queue) => queue.commit(seconds)));
+    const untilEmpty = minOf(this.queues, (queue) => queue.commit(seconds));
     for (const { queue, calls, partialCalls, success } of this.inboxes) {
       const { key } = queue.settings;
       this.#failingMs.set(key, success > 1 - tolerance ? 0 : 1000 * seconds + (this.#failingMs.get(key) ?? 0));

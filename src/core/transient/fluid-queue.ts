@@ -1,4 +1,4 @@
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { Damped } from "./damped.ts";
 
@@ -123,8 +123,7 @@ export class FluidQueue {
       maxWaitSeconds + sumBy(this.growth, (step) => step.added * Math.max(0, maxWaitSeconds - step.seconds));
     let error = 0;
     this.capacity = capacity;
-    this.spare =
-      capacity / groups.reduce((most, group) => Math.max(most, group.traffic / group.capacity), 1) - arriving;
+    this.spare = capacity / maxOf(groups, (group) => group.traffic / group.capacity, 1) - arriving;
     this.served = this.rejected = this.waitMs = this.waitMs2 = 0;
     for (let index = 0; index < groups.length; index++) {
       const [group, end, start = 0] = [groups[index], this.#end[index], this.#start[index]];

@@ -1,4 +1,5 @@
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** The outcome and latency of a step for a request that starts now. */
@@ -82,7 +83,7 @@ export function timingOf(program: Program, source: TimingSource): Timing {
     case "send":
       return noTime;
     case "parallel": {
-      const fastestFirst = program.branches.map(of).sort((a, b) => a.meanMs - b.meanMs);
+      const fastestFirst = program.branches.map(of).sort(ascending(({ meanMs }) => meanMs));
       if (program.needed !== null)
         return fastestFirst.filter(({ success }) => success > 0)[program.needed - 1] ?? fixedTiming(0, 0);
       return { ...(fastestFirst.at(-1) ?? noTime), success: fastestFirst.reduce(followedBy, noTime).success };

@@ -9,7 +9,7 @@ import type { CallSite, DeliveryPolicy, Program, Station } from "#src/core/engin
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { queueGroupsOf } from "#src/core/engine/solve/queue-groups.ts";
-import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { maxBy, minOf, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { brokerLimitsOf, canceledAfterMs, isDelivery, retriesOf } from "#src/core/what-if/queue-limits.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
@@ -152,7 +152,7 @@ function inboxOf(
   const succeeds = (conditions.succeeded[busiest] ?? 0) / (conditions.attempts[busiest] ?? 1);
   const mix = calls.map((call) => [model.calls[call]?.routine ?? -1, 1 / calls.length] as const);
   const { logs, maxMessages, retentionMs } = brokerLimitsOf(edges);
-  const entrySize = Math.min(...edges.map(({ batch }) => batch));
+  const entrySize = minOf(edges, ({ batch }) => batch);
   const maxLength = maxMessages / entrySize;
   const { arrivals, attempts } = awaitedTraffic(variant.prepared, mix);
   const usage = consumerUsageOf(variant.compiled, variant.prepared, model.stations[station]?.node ?? -1);

@@ -1,7 +1,7 @@
 import { countAt, replacedAfterMs } from "#src/core/compile/auto-count-scaling.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { detectionTimes, failoverTimes, type NodeTimes, stateAfter } from "#src/core/what-if/assess-outage.ts";
@@ -40,7 +40,7 @@ export function effectDurationMs({ type, forMs }: ScenarioEffect): number {
 
 /** Gives each effect its duration, and its start time relative to the first one. */
 export function withTiming(effects: readonly ScenarioEffect[]): readonly TimedEffect[] {
-  const firstMs = Math.min(...effects.map(({ atMs = 0 }) => atMs));
+  const firstMs = minOf(effects, ({ atMs = 0 }) => atMs);
   return effects.map((effect) => ({ ...effect, atMs: (effect.atMs ?? 0) - firstMs, forMs: effectDurationMs(effect) }));
 }
 

@@ -3,7 +3,7 @@ import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
-import { mapValues, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { descending, mapValues, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -134,14 +134,14 @@ export function* timedImpact(
     durationMs,
     requests: sumBy(journeys, ({ requests }) => requests),
     failedRequests: sumBy(journeys, ({ failedRequests }) => failedRequests),
-    peakBacklog: Math.round(timeline.reduce((peak, { backlog }) => Math.max(peak, backlog), 0)),
+    peakBacklog: Math.round(maxOf(timeline, ({ backlog }) => backlog, 0)),
     recoveryMs: isRecovered ? maxOf(backlogs, ({ recoveryMs }) => recoveryMs ?? 0, run.atMs - durationMs) : null,
     extraCost: Math.max(0, extraCost),
     lostMessages: Math.round(lostMessages),
     deadLetters: Math.round(deadLetters),
     mayCollapse: [...run.mayCollapse],
     journeys,
-    backlogs: backlogs.sort((a, b) => b.peak - a.peak),
+    backlogs: backlogs.sort(descending(({ peak }) => peak)),
     scaled: [...run.scaled.values()],
     timeline,
   };

@@ -1,5 +1,6 @@
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { addTo, appendTo, getOrCreate, keyBy, sum, sumBy } from "#src/core/util/collections.ts";
+import { addTo, appendTo, ascending, getOrCreate, keyBy, minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
@@ -105,7 +106,7 @@ export class TimelineRun {
     for (let step = 0, stepMs = minStepMs; this.atMs < endMs; step++) {
       // The shortest step grows with the step count, which bounds the work for a design that oscillates.
       const shortestMs = Math.max(minStepMs, (this.atMs - startMs) * 0.002 * 2 ** (step / 60));
-      const changeMs = Math.min(...[...this.#fleets.values()].map(({ nextChangeMs }) => nextChangeMs));
+      const changeMs = minOf([...this.#fleets.values()], ({ nextChangeMs }) => nextChangeMs);
       const toMs = clamp(Math.min(this.atMs + stepMs, changeMs), this.atMs + shortestMs, endMs);
       const seconds = (toMs - this.atMs) / 1000;
       for (const { queue, scalesWith, station } of network.pools)
@@ -168,7 +169,7 @@ export class TimelineRun {
     ];
     return arrivals
       .filter(({ count }) => count > 0)
-      .sort((a, b) => a.atMs - b.atMs)
+      .sort(ascending(({ atMs }) => atMs))
       .map(({ atMs, count }) => ({
         seconds: Math.max(0, atMs - nowMs) / 1000,
         added: count / this.#servingCount(fleet),
@@ -230,7 +231,7 @@ export class TimelineRun {
     const { pools, variant, traffic } = this.network;
     const { resolved, stationOfNode } = variant.compiled;
     for (const [node, fleet] of this.#fleets) {
-      const pool = pools[stationOfNode[resolved.nodeById.get(node)?.index ?? -1] ?? -1];
+      const pool = pools[stationOfNode[nodeIndexOf(resolved, node)] ?? -1];
       if (pool === undefined) continue;
       const { queue, inbox, index, station } = pool;
       const served = inbox === null ? queue.served : (traffic.arrivals[index] ?? 0);

@@ -32,6 +32,23 @@ export function maxOf<Item>(
   return items.reduce((max, item, index) => Math.max(max, amountOf(item, index)), floor);
 }
 
+/** Returns the smallest value, or `ceiling` if that's smaller. */
+export function minOf<Item>(
+  items: readonly Item[],
+  amountOf: (item: Item, index: number) => number,
+  ceiling = Number.POSITIVE_INFINITY,
+): number {
+  return items.reduce((min, item, index) => Math.min(min, amountOf(item, index)), ceiling);
+}
+
+/** Returns the values of the keys in order. Skips missing keys, and flattens values that are arrays. */
+export function lookUpAll<Key, Value>(
+  map: ReadonlyMap<Key, Value | readonly Value[]>,
+  keys: readonly NoInfer<Key>[],
+): Value[] {
+  return keys.flatMap((key) => map.get(key) ?? []);
+}
+
 export function idsOf<Id>(items: readonly { readonly id: Id }[]): Id[] {
   return items.map(({ id }) => id);
 }
@@ -129,6 +146,10 @@ export function descending<Item>(scoreOf: (item: Item) => number): (first: Item,
 /** Omits undefined values, so that you can spread the result into an object with optional fields. */
 export function definedFields<const Fields extends object>(fields: Fields): DefinedFields<Fields> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as DefinedFields<Fields>;
+}
+
+export function hasKeys(record: object): boolean {
+  return Object.keys(record).length > 0;
 }
 
 /** Returns undefined for an empty object, array, or string. */

@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { instanceCountOf } from "#src/core/compile/link/upstreams.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { maxInstancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import { unitsIn } from "#src/core/compile/resolve/zone-placement.ts";
 import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
@@ -306,7 +306,7 @@ export function detectionTimes(
     if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
     const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
     if (ms === 0) continue;
-    const total = fleet?.running ?? instanceCountOf(target) / Number(left);
+    const total = fleet?.running ?? maxInstancesOf(target) / Number(left);
     const lost = fleet ? fleet.count / total : 1 - Number(left);
     const failed = undetectedErrorRate(variant, call, lost * total, total);
     if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;

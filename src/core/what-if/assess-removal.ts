@@ -1,3 +1,4 @@
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -58,7 +59,7 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
     return { ...needed, bypass: without.bypass, isOnlyHandler: true };
   const design = restrictToSubgraph(
     without.design,
-    journeyGroupsOf(baseline.analysis).subdesignFor([resolved.nodeById.get(id)?.index ?? -1]),
+    journeyGroupsOf(baseline.analysis).subdesignFor([nodeIndexOf(resolved, id)]),
   );
   const variant = evaluateVariant(deployedBase(baseline.analysis, baseline.catalog), { design }, baseline.load);
   if (variant === null) return null;

@@ -1,4 +1,5 @@
 import { sharesStorage } from "#src/core/compile/resolve/replica-topology.ts";
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { groupBy, minBy } from "#src/core/util/collections.ts";
 import type { Baseline } from "./baseline.ts";
@@ -23,7 +24,7 @@ export function computeDataLoss(
   const promotedFraction = (primary: string): number => {
     const { units = 1, partitions = 1 } = nodes.get(primary) ?? {};
     if (scope === "instance") return primary === target && units === 1 ? 1 / partitions : 0;
-    const placement = resolved.placements?.get(resolved.nodeById.get(primary)?.index ?? -1);
+    const placement = resolved.placements?.get(nodeIndexOf(resolved, primary));
     const hasSpare = zoneLosses?.has(primary) && placement && Math.min(placement.units, placement.zones.length) > 1;
     return hasSpare ? 0 : lostFraction(primary);
   };

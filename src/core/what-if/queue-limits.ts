@@ -2,6 +2,7 @@
 
 import { upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { minOf } from "#src/core/util/collections.ts";
 
 const unlimited = Number.POSITIVE_INFINITY;
 
@@ -14,15 +15,15 @@ export function brokerLimitsOf(deliveries: readonly ResolvedEdge[]) {
   const logs = deliveries.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
   return {
     logs,
-    maxMessages: Math.min(...logs.map(({ maxMessages }) => maxMessages ?? unlimited)),
-    retentionMs: Math.min(...logs.map(({ retentionMs }) => retentionMs ?? unlimited)),
+    maxMessages: minOf(logs, ({ maxMessages }) => maxMessages ?? unlimited),
+    retentionMs: minOf(logs, ({ retentionMs }) => retentionMs ?? unlimited),
   };
 }
 
 /** Returns the time after which a caller upstream cancels a request that's queued at a node. */
 export function canceledAfterMs({ edges }: ResolvedDesign, node: ResolvedNode): number {
   const cancels = upstreamEdges(edges, node).filter(({ cancelOnTimeout }) => cancelOnTimeout);
-  return Math.min(...cancels.map(({ timeoutMs }) => timeoutMs ?? unlimited));
+  return minOf(cancels, ({ timeoutMs }) => timeoutMs ?? unlimited);
 }
 
 export function retriesOf({ retries, retryBudget }: ResolvedEdge): number {

@@ -8,7 +8,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
-import { getOrCreate, maxBy, maxOf } from "#src/core/util/collections.ts";
+import { getOrCreate, maxBy, maxOf, minOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { computeBacklogs, computeDownstreamDrains } from "./backlogs.ts";
 import type { Baseline } from "./baseline.ts";
@@ -89,7 +89,7 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
       waitMs: first.has(node.index) ? workMs : workMs * Math.max(0, 1 - upstreamUtilization / utilization),
       utilization,
       utilizationWithRetries: (utilization * (retried.arrivals[station] ?? 0)) / normal,
-      timeoutMs: Math.min(...retrying.map(({ timeoutMs }) => Number(timeoutMs))),
+      timeoutMs: minOf(retrying, ({ timeoutMs }) => Number(timeoutMs)),
     });
     return [{ node: node.node.id, lastsMs }];
   });

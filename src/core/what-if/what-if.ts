@@ -3,7 +3,7 @@ import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-d
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, descending, runToEnd, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
@@ -113,7 +113,7 @@ export function* assessOutages(
   let overBudget = 0;
   const soFar = (): WhatIf => ({
     ...empty,
-    consequences: outages.flatMap((outage) => found.get(outage) ?? []),
+    consequences: lookUpAll(found, outages),
     singlePoints: unique([...singlePoints, ...stalls]),
     spared,
     lostBefore: journeysDownAtBaseline(baseline),
@@ -123,7 +123,7 @@ export function* assessOutages(
   });
   let done = 0;
   // A zone outage affects the whole design, so it needs the shared budget before the smaller outages use it up.
-  const zonesFirst = outages.toSorted((a, b) => Number(b.scope === "zone") - Number(a.scope === "zone"));
+  const zonesFirst = outages.toSorted(descending(({ scope }) => Number(scope === "zone")));
   for (const isMinimal of [true, false]) {
     for (const outage of zonesFirst) {
       if (outage.isLeast !== isMinimal) continue;

@@ -1,6 +1,7 @@
 import type { JSX } from "react";
 import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import { formatDifference, formatMetric, isMatch, metricTitles } from "#src/core/calibration/format-comparison.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
@@ -57,7 +58,7 @@ export function ComparisonChart({ comparisons }: ComparisonProps): JSX.Element |
         ];
         return x === undefined || found === undefined ? [] : [{ x, ...found }];
       })
-      .sort((a, b) => a.x - b.x)
+      .sort(ascending(({ x }) => x))
       .filter(({ x }, index, sorted) => x !== sorted[index - 1]?.x);
     if (points.length < 2) continue;
     return (

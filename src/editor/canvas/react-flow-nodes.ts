@@ -8,7 +8,7 @@ import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { ascending, definedFields } from "#src/core/util/collections.ts";
 
 // These are type aliases because React Flow requires data with an index signature, which interfaces lack.
 type NodeData = { readonly record: DesignNode };
@@ -50,7 +50,7 @@ export function flowNodesOf(
           (isGroup ? collapsedNode : componentNode)(node, selected.has(node.id)),
       );
   }
-  containers.sort((first, second) => first.depth - second.depth);
+  containers.sort(ascending(({ depth }) => depth));
   return [
     ...containers.map(
       ({ node, depth }) =>

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
@@ -119,7 +119,7 @@ function isTouchViewer({ session }: CanvasTools): boolean {
 
 function viewOfClients(tools: CanvasTools, bounds: Box, area: Box): Viewport {
   const { design } = tools.session.store.getState();
-  const names = [...componentBoxes(tools.canvas.getState()).keys()].map((id) => nodeName(design, id));
+  const names = nodeNames(design, [...componentBoxes(tools.canvas.getState()).keys()]);
   const clients = [...design.journeys.values()].flatMap(({ source }) => boundsOfItems(tools, [source]) ?? []);
   return legibleViewport({ bounds, names, clients }, area);
 }

@@ -1,4 +1,5 @@
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { type Action, requireAnalysis } from "#src/editor/session/actions.ts";
@@ -14,8 +15,7 @@ type Exporters = typeof import("./export-files.ts") &
 
 /** Returns the export, copy, and share actions. The exporters load on first use. */
 export function exportActions(session: Session): readonly Action[] {
-  const requireContent = ({ design }: SessionState) =>
-    design.nodes.size + design.annotations.size === 0 ? "The design is empty." : null;
+  const requireContent = ({ design }: SessionState) => (canvasItemCount(design) === 0 ? "The design is empty." : null);
 
   async function run(write: (exporters: Exporters, state: SessionState) => string | Promise<string>): Promise<void> {
     try {

@@ -2,6 +2,7 @@ import { type JSX, useEffect, useRef, useState } from "react";
 import { setMonthlyCost } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -90,7 +91,7 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
 function CostOverride({ node }: Pick<AllSettingsProps, "node">): JSX.Element {
   const { run } = useSessionCommands();
   const set = (monthlyCost: number | null): string | null =>
-    run(`Set cost of ${node.name ?? node.id}`, setMonthlyCost, { id: node.id, monthlyCost }, `${node.id} cost`);
+    run(`Set cost of ${recordName(node)}`, setMonthlyCost, { id: node.id, monthlyCost }, `${node.id} cost`);
   return (
     <FieldRow>
       <NumberField

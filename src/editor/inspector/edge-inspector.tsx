@@ -14,7 +14,7 @@ import { routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts"
 import { routedSettings } from "#src/core/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { findById, unique } from "#src/core/util/collections.ts";
+import { findById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -65,7 +65,7 @@ export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element
   const report = useSession((state) => findById(state.report?.edges, edge.id));
   const edgeName = connectionName(design, edge);
   const isCall = edge.drawnOnly !== true;
-  const ends = unique([edge.source, edge.target]).flatMap((id) => design.nodes.get(id) ?? []);
+  const ends = lookUpAll(design.nodes, unique([edge.source, edge.target]));
   return (
     <InspectorFrame
       tile={

@@ -2,6 +2,7 @@ import { Check, ChevronDown } from "lucide-react";
 import { type JSX, type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
@@ -29,7 +30,7 @@ export function MachinePicker({ node, kind }: FieldProps): JSX.Element {
   const isWide = useMedia("(min-width: 900px)");
   const current = useMemo(() => currentMachine(node, kind), [node, kind]);
   const choose = ({ choice }: MachineOption): void => {
-    if (runOrNotify(`Set machine of ${node.name ?? node.id}`, chooseMachine, { id: node.id, choice })) setOpen(false);
+    if (runOrNotify(`Set machine of ${recordName(node)}`, chooseMachine, { id: node.id, choice })) setOpen(false);
   };
   const isAssumed = current.choice === "";
   const trigger = (

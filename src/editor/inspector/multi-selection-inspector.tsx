@@ -6,7 +6,7 @@ import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, JsonValue, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, idsOf, sum } from "#src/core/util/collections.ts";
+import { addTo, idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -31,7 +31,7 @@ interface MultiSelectionInspectorProps {
 /** Shows the actions for a multiple selection, and shared settings if all components have the same type. */
 export function MultiSelectionInspector({ design, nodes, edges }: MultiSelectionInspectorProps) {
   const session = useSessionCommands();
-  const selectedNodes = [...nodes].flatMap((id) => design.nodes.get(id) ?? []);
+  const selectedNodes = lookUpAll(design.nodes, [...nodes]);
   const [first] = selectedNodes;
   const isOneKind = selectedNodes.length > 1 && selectedNodes.every((node) => node.kind === first?.kind);
   const kind = isOneKind && first !== undefined ? catalog.get(first.kind) : undefined;

@@ -6,6 +6,7 @@ import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
@@ -61,7 +62,7 @@ function LogoField({ node, kind }: Omit<NodeProps, "design">): JSX.Element | nul
   const known = productChoicesOf(kind);
   const products = current === undefined || known.includes(current) ? known : [current, ...known];
   if (products.length === 0) return null;
-  const isNamed = productsInName(node.name ?? node.id, kind).length > 0;
+  const isNamed = productsInName(recordName(node), kind).length > 0;
   return (
     <FieldRow isWide note={isNamed ? "from the name" : undefined}>
       <SelectField
@@ -102,7 +103,7 @@ function KindEntries({ design, node }: Omit<NodeProps, "kind">): JSX.Element {
 export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
   const saveReason = (reason: string): string | null =>
-    session.run(`Edit rationale for ${node.name ?? node.id}`, setReason, { id: node.id, reason });
+    session.run(`Edit rationale for ${recordName(node)}`, setReason, { id: node.id, reason });
   const note = [...design.annotations.values()].find(({ pinnedTo, text }) => pinnedTo === node.id && text)?.text;
   return (
     <InspectorGroup title="Rationale" summary={node.reason || "Not set"}>

@@ -5,6 +5,7 @@ import { instanceCountSettings } from "#src/core/compile/instance-count-settings
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
@@ -105,7 +106,7 @@ function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Eleme
   const needed = useCount("instancesRecommended");
   const scale = (): void => {
     const edit = { nodeSettings: { [node.id]: instanceCountSettings(node, kind, needed) } };
-    session.runOrNotify(`Scale ${node.name ?? node.id}`, applyEdit, { edit, kinds: kindDirectory });
+    session.runOrNotify(`Scale ${recordName(node)}`, applyEdit, { edit, kinds: kindDirectory });
   };
   const { instances: _, ...otherValues } = form.values;
   const layout = names.length > 1 ? "stacked" : undefined;

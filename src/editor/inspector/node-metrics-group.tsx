@@ -8,6 +8,7 @@ import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
@@ -41,9 +42,7 @@ export function NodeMetricsGroup({ design, node }: NodeMetricsGroupProps): JSX.E
 
 /** Like the card, it describes a database's primaries or its replicas, whichever are busier. */
 function summarizeMetrics({ report, design }: SessionState, id: string): string | null {
-  const row = withReplicaLoads(report?.nodes.filter((each) => each.id.startsWith(id)) ?? []).find(
-    (each) => each.id === id,
-  );
+  const row = findById(withReplicaLoads(report?.nodes.filter((each) => each.id.startsWith(id)) ?? []), id);
   if (row === undefined) return null;
   if (!hasTraffic(design)) return "No traffic yet";
   if (row.capacityPerSecond === null) return formatRateOf(row.arrivalsPerSecond);

@@ -1,5 +1,6 @@
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useRejectedEdit } from "./use-rejected-edit.ts";
 
@@ -21,7 +22,7 @@ export function useJourneyEditor(stored: Journey): JourneyEditor {
   const { run } = useSessionCommands();
   const { rejectedEdit, attempt, revert } = useRejectedEdit<Journey>(stored);
   const journey = rejectedEdit?.value ?? stored;
-  const labelOf = (field: string): string => `Change ${field} of ${stored.name ?? stored.id}`;
+  const labelOf = (field: string): string => `Change ${field} of ${recordName(stored)}`;
   return {
     journey,
     rejection: rejectedEdit?.reason ?? null,

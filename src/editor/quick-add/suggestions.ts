@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
@@ -54,9 +55,9 @@ function journeySuggestions(text: string, caret: number, design: Design): Sugges
   const [typed, prefix = ""] = (caret === text.length && /(?<=^|\n)journey ([^\n{]{0,200})$/i.exec(text)) || [];
   if (typed === undefined) return null;
   const choices = [...design.journeys.values()].flatMap((journey) => {
-    const [title, source] = [journey.name ?? journey.id, design.nodes.get(journey.source)];
+    const [title, source] = [recordName(journey), design.nodes.get(journey.source)];
     if (source === undefined || !title.toLowerCase().startsWith(prefix.toLowerCase())) return [];
-    const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(source.name ?? source.id)} -> `;
+    const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(recordName(source))} -> `;
     return [
       { key: journey.id, title, hint: "Journey", kind: source.kind, selection: { existingId: source.id }, insertText },
     ];

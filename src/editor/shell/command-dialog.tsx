@@ -2,6 +2,7 @@ import { BookOpen } from "lucide-react";
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -45,8 +46,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
   const sources = useMemo(() => {
     const run = (id: string) => findById(actions, id)?.run();
     const caller = selectedCaller(state);
-    const afterSuffix = (kind: string) =>
-      caller !== null && isCallable(kind) ? ` after ${caller.name ?? caller.id}` : "";
+    const afterSuffix = (kind: string) => (caller !== null && isCallable(kind) ? ` after ${recordName(caller)}` : "");
     const toAddCommand = ({ key, title, hint, kind, selection, named = null }: NodeSuggestion) => {
       if ("existingId" in selection) return [];
       const { kind: place, ...choice } = selection.component;
@@ -65,7 +65,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
     };
     const nodes = [...state.design.nodes.values()].map((node) => ({
       id: `part ${node.id}`,
-      label: node.name ?? node.id,
+      label: recordName(node),
       kind: node.kind,
       hint: catalog.get(node.kind)?.title ?? node.kind,
       icon: iconOf(node.kind),

@@ -1,4 +1,4 @@
-import { maxOf } from "#src/core/util/collections.ts";
+import { descending, maxOf } from "#src/core/util/collections.ts";
 import type { PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import {
   cachedSearchPhrase,
@@ -75,7 +75,7 @@ export function matchActions(actions: readonly PaletteCommand[], tables: Synonym
     mention: entries
       .map((entry) => ({ action: entry.action, length: longestMention(entry, query) }))
       .filter(({ length }) => length > 0)
-      .sort((one, other) => other.length - one.length)
+      .sort(descending(({ length }) => length))
       .map(({ action }) => action),
   };
 }

@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { type OwnerFit, serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -36,8 +37,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "view",
         shortcuts: ["Ctrl+F"],
         keywords: ["search", "go to", "note", "label"],
-        disabledReason: ({ design }) =>
-          design.nodes.size + design.annotations.size === 0 ? "The design is empty." : null,
+        disabledReason: ({ design }) => (canvasItemCount(design) === 0 ? "The design is empty." : null),
         run: () => showDialog("find"),
       },
       {

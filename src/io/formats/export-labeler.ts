@@ -9,6 +9,7 @@ import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -49,7 +50,7 @@ export function createExportLabeler(design: Design, catalog: Catalog, report: An
             );
       // A caption without a number only repeats the type.
       const size = /\d/.test(caption) ? joinDetails(...caption.split(", ").filter((clause) => clause !== type)) : "";
-      const isNamedAfterType = (node.name ?? node.id).toLowerCase() === type.toLowerCase();
+      const isNamedAfterType = recordName(node).toLowerCase() === type.toLowerCase();
       return { type, size, details: joinDetails(isNamedAfterType ? "" : type, size) };
     },
     labelEdge(edge: DesignEdge): EdgeLabel {

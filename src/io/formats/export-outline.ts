@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { createExportLabeler, type EdgeLabel, type NodeLabel } from "./export-labeler.ts";
 import type { ExportInput } from "./formats.ts";
 
@@ -38,7 +39,7 @@ export function buildOutline({ design, report }: ExportInput): {
     nodes: [...design.nodes.values()].map((node, index) => ({
       key: `n${index}`,
       node,
-      name: node.name ?? node.id,
+      name: recordName(node),
       form: shapeClassOf(node),
       parent: keys.get(node.parent ?? ""),
       ...labelNode(node),

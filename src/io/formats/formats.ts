@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 
 export const tableNames = ["parts", "connections", "journeys", "risks", "costs", "assumptions"] as const;
 
@@ -119,7 +120,7 @@ export const formats: readonly [Format, ...Format[]] = [
 /** The formats that have a reader, in detection order. */
 export const readableFormats: readonly ReadableFormat[] = registry
   .flatMap(({ title, reader }) => (reader === undefined ? [] : [{ title, ...reader }]))
-  .sort((a, b) => a.order - b.order);
+  .sort(ascending(({ order }) => order));
 
 /** The file types that can be opened: design files, images and reports that embed one, and every reader's types. */
 export const readableFileTypes: readonly string[] = [

@@ -3,6 +3,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
@@ -178,7 +179,7 @@ function connectClient(
   const names = formatNameList(entries.map(({ id, name = id }) => name));
   const { entryPoint: reason = `Nothing else calls ${entries.length === 1 ? "it" : "them"}`, at } =
     added.get(first.id) ?? {};
-  const title = `Calls from ${client.name ?? client.id} to ${names}`;
+  const title = `Calls from ${recordName(client)} to ${names}`;
   if (!rows.toggle("guessed", { id: clientRowId, title, reason, ...(at && { at }) }, true)) return null;
   draft.nodes.set(client.id, client);
   // A page loads before it calls an API.

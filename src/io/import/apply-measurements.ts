@@ -14,7 +14,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { serviceName } from "#src/core/inference/rules/target-groups.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { appendTo, definedFields, sum } from "#src/core/util/collections.ts";
+import { appendTo, definedFields, minOf, sum } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { Measured } from "./imported-graph.ts";
@@ -64,7 +64,7 @@ export function applyMeasurements(
     if (latencyMs === undefined || !Number.isFinite(waitMs) || waitMs < negligibleWait * latencyMs) continue;
     const incoming = [...edges.values()].filter((edge) => edge.target === id && isMeasuredEdge(edge));
     const networkMsOf = (edge: DesignEdge): number => edgeSettingsOf(edge).networkMs ?? 0;
-    const removedMs = incoming.length === 0 ? 0 : Math.min(waitMs, ...incoming.map(networkMsOf));
+    const removedMs = incoming.length === 0 ? 0 : minOf(incoming, networkMsOf, waitMs);
     for (const edge of incoming)
       edges.set(edge.id, withSettings(edge, { networkMs: round(networkMsOf(edge) - removedMs) }));
     remainingWaits.set(id, waitMs - removedMs);

@@ -5,7 +5,7 @@ import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/desi
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { definedFields, groupBy, maxBy } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, hasKeys, maxBy } from "#src/core/util/collections.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
@@ -150,7 +150,7 @@ export function applyCallerSizes({ nodes, edges }: Draft, sizesById: ReadonlyMap
         ...edge.settings,
         ...(Number.isFinite(shortestMs) && { timeoutMs: shortestMs }),
       };
-      if (Object.keys(settings).length > 0) edges.set(edge.id, { ...edge, settings });
+      if (hasKeys(settings)) edges.set(edge.id, { ...edge, settings });
     }
   }
 }

@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 const daysInMonth = [31, 28.25, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 const periodHours = { minute: 1 / 60, hour: 1, "da[iy]|midnight": 24, week: 168, month: 730.5, "year|annual": 8766 };
@@ -21,7 +22,7 @@ export function parseSchedule(source: string): number | null {
   const needsBoth = [day, weekday].some((field) => /^[*?](?:\/1)?$/.test(field));
   const daysPerYear = sumBy(months, (each) => {
     const length = daysInMonth[each - 1] ?? 0;
-    const dates = sumBy(days, (date) => Math.max(0, Math.min(1, length + 1 - date)));
+    const dates = sumBy(days, (date) => clamp(length + 1 - date, 0, 1));
     return needsBoth ? dates * weekdayFraction : dates + (length - dates) * weekdayFraction;
   });
   return (minutes.length * hours.length * daysPerYear) / (365.25 * 86_400);

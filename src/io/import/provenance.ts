@@ -1,6 +1,7 @@
 import type { DesignEdge, DesignNode, JsonValue, Provenance, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "./imported-graph.ts";
 
 type Item = DesignNode | DesignEdge;
@@ -53,5 +54,5 @@ export function withFact<Record extends Item>(item: Record, key: string, value: 
   if (importedFields.includes(key)) return put(confirmed) as Record;
   const { settings: before = {}, ...bare } = confirmed;
   const settings = put(before);
-  return (Object.keys(settings).length === 0 ? bare : { ...bare, settings }) as Record;
+  return (hasKeys(settings) ? { ...bare, settings } : bare) as Record;
 }

@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { roundedStampsCaveat } from "./caveats.ts";
 import { findSteps } from "./find-steps.ts";
 import {
@@ -64,7 +65,7 @@ function summarize(intervals: readonly Interval[]): RawRun {
     ...findSteps({ from, to, arrivals: times, counts, userTimes: times, userCounts }, (start, end) =>
       measure(intervals.filter(({ time }) => time >= start && time < end)),
     ),
-    users: userCounts.reduce((peak, count) => Math.max(peak, count || 0), 0),
+    users: maxOf(userCounts, (count) => count || 0, 0),
   };
 }
 

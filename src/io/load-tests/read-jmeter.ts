@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { decodeEntities } from "../formats/drawio/html-to-text.ts";
 import { asRecord } from "../import/json-source.ts";
@@ -145,7 +145,7 @@ export function readJmeterConsole(text: string): readonly RawRun[] {
     if (requests <= (lines[index + 1]?.[2] ?? 0)) return [];
     const own = lines.slice(start, index + 1);
     start = index + 1;
-    const peak = own.reduce((most, [, active = 0]) => Math.max(most, active), 0);
+    const peak = maxOf(own, ([, active = 0]) => active, 0);
     const totals = own.map(([, , count = 0, perSecond = 0]) => [count / perSecond, count] as const);
     const secondsAt = (at: number) => totals[at]?.[0] ?? 0;
     // The last line has no active threads.

@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { varyingUsersCaveat } from "./caveats.ts";
 import { firstKnown, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
 import { itemForRun } from "./sample-log.ts";
@@ -49,7 +50,7 @@ export function readLocustConsole(text: string): readonly RawRun[] {
     return {
       ...total,
       endpoints,
-      users: [...users].reduce((peak, count) => Math.max(peak, count), 0),
+      users: maxOf([...users], (count) => count, 0),
       caveats: users.size > 1 || isRamped ? [varyingUsersCaveat] : [],
     };
   });

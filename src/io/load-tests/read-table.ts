@@ -1,5 +1,6 @@
 import { normalizeNumberText } from "#src/core/util/amounts/normalize-number-text.ts";
 import { interpretNumber } from "#src/core/util/amounts/number-interpretations.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { layoutOfHeader, maxLinesBeforeTable, toColumnKeys } from "./detect-load-test.ts";
 import { LoadTestError } from "./raw-run.ts";
 import { realignCells } from "./realign-cells.ts";
@@ -109,7 +110,7 @@ export function* readTable(
   const examples = [...splitRows(text.slice(start, start + 20_000), 0, separator)].filter((row) =>
     headerless?.firstRow.test(row.join().replaceAll("\n", " ")),
   );
-  const example = examples.sort((a, b) => a.length - b.length)[(examples.length - 1) >> 1] ?? [];
+  const example = examples.sort(ascending(({ length }) => length))[(examples.length - 1) >> 1] ?? [];
   const nameColumns = (row: readonly string[], names: readonly string[]) => row.map((_, index) => names[index] ?? "");
   const marks = findDecimalMarks(splitRows(text, start, separator));
   let cells: readonly string[] = [];

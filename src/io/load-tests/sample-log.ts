@@ -1,4 +1,4 @@
-import { ascending, sum, sumBy } from "#src/core/util/collections.ts";
+import { ascending, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { createCaveat, roundedStampsCaveat } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
@@ -105,7 +105,7 @@ export class SampleLog {
       ...this.#measure(all),
       seconds,
       ...(this.#options.isOpenLoop && only && { offered: (1000 * all.length) / sendingMs }),
-      users: this.#userCounts.reduce((peak, count) => Math.max(peak, count), 0),
+      users: maxOf(this.#userCounts, (count) => count, 0),
       endpoints: [...this.#byName].map(([name, indexes]) => ({ ...this.#measure(indexes), name, seconds })),
       steps: found.flatMap(({ steps }) => steps),
       caveats,
@@ -155,7 +155,7 @@ export class SampleLog {
   /** @param isJoined makes a step of a run that's steady throughout */
   #findSteps(period: readonly number[], isJoined: boolean) {
     const from = this.#startOf(period[0]);
-    const to = period.reduce((last, index) => Math.max(last, this.#endOf(index)), from);
+    const to = maxOf(period, (index) => this.#endOf(index), from);
     const arrivals = period.map((index) => this.#startOf(index));
     const measure = (start: number, end: number): RawReading => {
       const isInside = (time: number) => time >= start && time < end;

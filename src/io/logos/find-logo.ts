@@ -1,6 +1,7 @@
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import type { LogoArtwork } from "./logo-artwork.ts";
 
 export interface Logo extends LogoArtwork {
@@ -12,5 +13,5 @@ export interface Logo extends LogoArtwork {
 export type Logos = ReadonlyMap<string, Logo>;
 
 export function findLogo(logos: Logos, node: DesignNode, kind: ComponentKind): Logo | null {
-  return productsOf(node, kind).flatMap((product) => logos.get(product) ?? [])[0] ?? null;
+  return lookUpAll(logos, productsOf(node, kind))[0] ?? null;
 }

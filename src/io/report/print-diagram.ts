@@ -2,7 +2,7 @@ import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
 import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { drawLegend } from "../svg/draw-title-and-legend.ts";
 import { palettes } from "../svg/palette.ts";
 import { type DiagramMetrics, type DrawnDiagram, drawDiagram, type RenderOptions } from "../svg/render-svg.ts";
@@ -49,8 +49,9 @@ export class DiagramPrinter {
     const drawings = new Map<number, DrawnDiagram>();
     this.context = context;
     this.bounds = scene.bounds;
-    this.minInlineZoom = [...scene.nodeBoxes.keys()].reduce(
-      (zoom, id) => Math.max(zoom, legibleZoomOf(nodeName(design, id))),
+    this.minInlineZoom = maxOf(
+      [...scene.nodeBoxes.keys()],
+      (id) => legibleZoomOf(nodeName(design, id)),
       cardScales.least.minZoom,
     );
     this.draw = (wanted) => {

@@ -1,4 +1,4 @@
-import { sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { readSvgSize } from "../image-size.ts";
@@ -139,7 +139,7 @@ const charsPerLine = 115;
  * text gets more of the remaining width.
  */
 function computeColumnWidths({ columns, rows }: TableBlock): readonly number[] {
-  const longest = (texts: readonly string[]) => texts.reduce((max, { length }) => Math.max(max, length + 3), 0);
+  const longest = (texts: readonly string[]) => maxOf(texts, ({ length }) => length + 3, 0);
   const measured = columns.map(({ title }, index) => {
     const cells = rows.map((row) => richCell(row[index]).text);
     return {

@@ -1,6 +1,6 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
+import { nodeNames, recordName } from "#src/core/design/names.ts";
 import { findById, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -74,7 +74,7 @@ function isChanged({ id, kind, name, settings }: DesignNode, design: Design): bo
 
 function formatJourneys(journeys: readonly Journey[]): string {
   const [first, second] = journeys;
-  return first && !second ? `journey ${first.name ?? first.id}` : formatQuantity(journeys.length, "journey");
+  return first && !second ? `journey ${recordName(first)}` : formatQuantity(journeys.length, "journey");
 }
 
 function formatNames(names: readonly string[]): string {
@@ -122,6 +122,6 @@ export function summarizePlan(
     ...(changes > 0 ? [formatQuantity(changes, "change")] : []),
     ...(requirements || prices ? ["design settings"] : []),
     ...(annotations.length > 0 ? [formatQuantity(annotations.length, "note")] : []),
-    ...(start !== undefined && newEdges > 0 ? [`from ${start.name ?? start.id}`] : []),
+    ...(start !== undefined && newEdges > 0 ? [`from ${recordName(start)}`] : []),
   ].join(", ");
 }

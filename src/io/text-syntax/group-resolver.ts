@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { tierOf } from "#src/core/inference/orient-lines.ts";
 import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
 import { appendTo, getOrCreate, idsOf } from "#src/core/util/collections.ts";
@@ -46,7 +47,7 @@ export class GroupResolver {
     ]);
     const members = getOrCreate(this.#members, key, () => this.#choose(id, end, other));
     if (members.length === 0) return { ids: [id], note: null };
-    const names = formatNameList(members.map((member) => member.name ?? member.id));
+    const names = formatNameList(members.map(recordName));
     const chosen = members.length === 1 ? names : `${formatQuantity(members.length, "member")}: ${names}`;
     const note = `The connection ${end === "source" ? "from" : "to"} ${group?.name || id} applies to ${chosen}.`;
     return { ids: idsOf(members), note };

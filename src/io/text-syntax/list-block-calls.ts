@@ -6,7 +6,15 @@ import { leadToCopies, routableEdges } from "#src/core/editing/journeys/pass-thr
 import { addPassage, passageOf, picksPaths } from "#src/core/editing/journeys/route-paths.ts";
 import { callsToward } from "#src/core/editing/journeys/route-through.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { appendTo, ascending, definedFields, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import {
+  appendTo,
+  ascending,
+  definedFields,
+  getOrCreate,
+  groupBy,
+  mapValues,
+  sumBy,
+} from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -77,7 +85,7 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
         at: hop.at,
         ...(bypassesCache(design, call.edge, typed) && { condition: "always" }),
       });
-      const passage = new Map([...passageOf(design, leg, first)].map(([id, calls]) => [id, calls.map(passOn)]));
+      const passage = mapValues(passageOf(design, leg, first), (calls) => calls.map(passOn));
       const fields = definedFields({ parallel: groups[index] });
       if (picksPaths(design, caller)) Object.assign(fields, addPassage(design, paths, passage, pathKey));
       else

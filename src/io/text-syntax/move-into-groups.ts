@@ -8,7 +8,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/layout/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 
@@ -41,7 +41,7 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
     const inside = new Set(ids.flatMap((id) => [id, ...descendantsOf(before, id)]));
     const isPinnedInside = (id: string) => inside.has(before.annotations.get(id)?.pinnedTo ?? "");
     const pinned = [...boxes].flatMap(([id, box]) => (isPinnedInside(id) ? [box] : []));
-    const padded = withContainerPadding(boundingBoxOf([...ids.flatMap((id) => boxes.get(id) ?? []), ...pinned]));
+    const padded = withContainerPadding(boundingBoxOf([...lookUpAll(boxes, ids), ...pinned]));
     const minWidth = container === undefined ? 0 : minContainerWidth(container);
     const hasLongTitle = minWidth > Math.max(padded.width, emptyContainerSize.width);
     const groupBounds = hasLongTitle ? { ...padded, width: minWidth } : padded;
@@ -91,7 +91,7 @@ export function joinNeighborsRegion({ before, nodes, edges, design }: Draft, add
     appendTo(neighbors, target, source);
   }
   const loose = new Set([...added].filter((id) => nodes.get(id)?.parent === undefined));
-  for (const node of [...loose].flatMap((id) => nodes.get(id) ?? []).filter(isZonal)) {
+  for (const node of lookUpAll(nodes, [...loose]).filter(isZonal)) {
     const reached = reachableFrom([node.id], (id) => (loose.has(id) ? (neighbors.get(id) ?? []) : []));
     const placed = [...reached].flatMap((id) => (loose.has(id) ? [] : (nodes.get(id) ?? [])));
     // Clients and third parties are usually outside every region, so they don't count.

@@ -1,4 +1,5 @@
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
@@ -34,7 +35,7 @@ export class NodeNameIndex {
 
   /** Adds or updates a component. */
   add(node: DesignNode): void {
-    const name = normalizeForSearch(node.name ?? node.id);
+    const name = normalizeForSearch(recordName(node));
     const same = this.#byName.get(name);
     if (same === undefined) this.#byName.set(name, new Map([[node.id, node]]));
     else same.set(node.id, node);

@@ -1,4 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
@@ -67,7 +68,7 @@ export function takeJourneyHeader(
 
 export function journeysNamed(design: Pick<Design, "journeys"> | undefined, name: string): readonly Journey[] {
   const wanted = normalizeForSearch(name);
-  return [...(design?.journeys.values() ?? [])].filter((each) => normalizeForSearch(each.name ?? each.id) === wanted);
+  return [...(design?.journeys.values() ?? [])].filter((each) => normalizeForSearch(recordName(each)) === wanted);
 }
 
 export function similarJourneyName(design: Pick<Design, "journeys"> | undefined, wanted: string): string | null {

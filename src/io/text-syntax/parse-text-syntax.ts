@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { definedFields, indexById } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, indexById } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
@@ -188,10 +188,7 @@ class TextSyntaxParser {
       return;
     }
     const isNameless =
-      component.name === "" &&
-      !component.isQuoted &&
-      component.typeText === undefined &&
-      Object.keys(amounts).length > 0;
+      component.name === "" && !component.isQuoted && component.typeText === undefined && hasKeys(amounts);
     // A rate, instance count, or latency with no name creates an unnamed component, as does a fact next to an arrow. Any
     // other setting with no name applies to the previous component.
     const isEndpoint =

@@ -4,7 +4,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
@@ -120,7 +120,7 @@ export class JourneyPlanner {
       if (caller === undefined) continue;
       const name = nodeName(inferred, caller);
       const mention = this.#parsed.nodes[this.#ids.indexOf(caller, block.sourceIndex)];
-      const message = `${journey.name ?? journey.id} never reaches ${name}.`;
+      const message = `${recordName(journey)} never reaches ${name}.`;
       return { code: "not-allowed", at: (mention ?? block).at, message, expected: `a call to ${name} in this block` };
     }
     for (const { problem, journey, entry, call } of routeProblems(inferred, this.journeys)) {

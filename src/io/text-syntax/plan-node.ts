@@ -5,6 +5,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
 import { dedicatedTier } from "#src/core/inference/names/preset-for-name.ts";
@@ -211,7 +212,7 @@ function withKind(
     const currentType = catalog.get(node.kind)?.title.toLowerCase() ?? node.kind;
     warn({
       at: component.typeText.at,
-      text: `The type of ${node.name ?? node.id} wasn't changed. It's still “${currentType}”.`,
+      text: `The type of ${recordName(node)} wasn't changed. It's still “${currentType}”.`,
     });
   }
   return node;

@@ -3,7 +3,7 @@ import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { LineSegment, Size } from "#src/core/design/geometry/box.ts";
-import { type Box, boxBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, boxBetween, overlaps, roundPoint } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -136,7 +136,7 @@ function findFreePosition(nodeBox: Box, size: Size, taken: readonly Box[], lines
       const crossed = taken.filter((other) => other !== nodeBox && overlaps(path, other)).length;
       const covered = lines.filter((other) => overlaps(box, other)).length;
       const cost = distance + index + penalties.crossed * crossed + penalties.covered * covered;
-      if (best === null || cost < best.cost) best = { notePosition: { x: Math.round(x), y: Math.round(y) }, cost };
+      if (best === null || cost < best.cost) best = { notePosition: roundPoint({ x, y }), cost };
     }
     if (best !== null && best.cost <= distance) break;
   }

@@ -5,6 +5,7 @@ import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
 import { confirmGuesses, singleRateRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -40,7 +41,7 @@ export function planRates(
     const isOnly = rates.filter((rate) => rate.operation === operation).length === 1;
     const { length } = existing[operation];
     if (isOnly && length > 1) {
-      const text = `${node.name ?? node.id} has ${length} ${operation} journeys. This rate applies to the first one.`;
+      const text = `${recordName(node)} has ${length} ${operation} journeys. This rate applies to the first one.`;
       warn({ at, text });
     }
     setRate(existing[operation][before] ?? null, node, operation, perSecond, draft);
@@ -70,7 +71,7 @@ function setTotal(node: DesignNode, ratePerSecond: number, draft: Draft, note: (
         draft.journeys.set(journey.id, { ...omit(withoutUsers(journey), "ranges"), ratePerSecond: scaled });
     }
     const fixed = journeys.some(({ users }) => users !== undefined) ? " Journeys with fixed users add to it." : "";
-    note(`The journeys of ${node.name ?? node.id} share this rate in their current proportions.${fixed}`);
+    note(`The journeys of ${recordName(node)} share this rate in their current proportions.${fixed}`);
     return true;
   }
   for (const journey of changed ?? []) draft.journeys.set(journey.id, journey);
@@ -93,7 +94,7 @@ function setRate(
 }
 
 function newJourney(node: DesignNode, operation: ParsedRate["operation"], draft: Draft): Journey {
-  const name = `${node.name ?? node.id}: ${operation}s`.slice(0, limits.labelLength);
+  const name = `${recordName(node)}: ${operation}s`.slice(0, limits.labelLength);
   const id = draft.newId(`${node.id}-${operation}s`);
   return { id, name, source: node.id, ...(operation === "read" ? {} : { operation }), guessed: {} };
 }

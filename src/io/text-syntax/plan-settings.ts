@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { interpretFacts, replicationFactorKeys, type TypedSettings } from "./facts/fact-meanings.ts";
@@ -144,7 +145,7 @@ export function withAmounts(
   const range = rangeForCount({ ...resized.settings, ...added }, added);
   if (range !== null) {
     Object.assign(added, range);
-    const [name, { minInstances, maxInstances }] = [node.name ?? node.id, range];
+    const [name, { minInstances, maxInstances }] = [recordName(node), range];
     const text = `${name} autoscales, so the count is its minimum. Its range is now ${minInstances} to ${maxInstances}.`;
     warn({ at: component.at, text, isNote: true });
   }

@@ -3,6 +3,7 @@ import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -175,7 +176,7 @@ function warnAboutRates(
     if (!called.has(node.id)) continue;
     warn({
       at: component.at,
-      text: `${node.name ?? node.id} already has callers, so this rate adds a separate journey.`,
+      text: `${recordName(node)} already has callers, so this rate adds a separate journey.`,
       isNote: true,
     });
   }

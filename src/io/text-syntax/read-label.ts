@@ -1,4 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
 import { sizeSuffixes } from "./facts/fact-phrases.ts";
 import { readCallPair } from "./facts/setting-pairs.ts";
@@ -74,7 +75,7 @@ export function parseCallOptions(text: string): CallOptions | null {
   };
   return {
     settings,
-    ...(Object.keys(inRoute).length > 0 && { inRoute }),
+    ...(hasKeys(inRoute) && { inRoute }),
     ...(typeof fraction === "number" && { fraction }),
     ...(isNoReply === true && { isNoReply }),
     text: text.trim(),

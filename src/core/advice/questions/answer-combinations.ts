@@ -11,7 +11,7 @@ import type {
   WhatIfAnswer,
   WhatIfQuestion,
 } from "#src/core/results/what-if-answer.ts";
-import { ascending, descending, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, descending, groupBy, idsOf, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -83,7 +83,7 @@ function failedPerYear({ timesPerYear, failedPerSecond, effects }: HarmfulFailur
 }
 
 function rankSingles({ report }: SolvedState, singles: readonly HarmfulFailure[]): readonly HarmfulFailure[] {
-  const counted = new Set(headlineJourneys(report, "availability").map(({ id }) => id));
+  const counted = new Set(idsOf(headlineJourneys(report, "availability")));
   // Weighs the journeys equally, because a rare one, such as a purchase, can matter the most. Rounding keeps ties.
   const downtime = ({ timesPerYear, journeys, effects }: HarmfulFailure): number => {
     const errors = sumBy(journeys, ({ id, errorRate }) => (counted.has(id) ? errorRate : 0));
@@ -206,5 +206,5 @@ function describeSearch(
         "Errors and missed SLOs that the design already has don't count.",
     ],
     ["Pairs are independent failures. A shared cause, such as a bad deployment, is usually more likely."],
-  ].map((sentences) => sentences.filter(Boolean).join(" "));
+  ].map((sentences) => joinNonEmpty(sentences, " "));
 }

@@ -17,7 +17,7 @@ import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { formatBytes, formatMoney, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -179,7 +179,7 @@ function describeSwap(
   const speed = change?.text ?? "performs about the same";
   const effect = before.verdict.overloaded && !after.verdict.overloaded ? "ends the overload" : speed;
   const clauses = [isPriced && describeCost(before, after), (change || !timeout || !isPriced) && effect];
-  const result = `${to} ${clauses.filter(Boolean).join(" and ")}`;
+  const result = `${to} ${joinNonEmpty(clauses, " and ")}`;
   const drawback =
     (failure !== null && `the design still fails: ${failure}`) ||
     timeout?.problem ||

@@ -7,7 +7,7 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { descending, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -168,9 +168,7 @@ function slowdownOf(state: SolvedState, { impact, settled }: TimedResult): strin
 }
 
 function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[] {
-  const failing = impact.journeys
-    .filter(({ failedRequests }) => failedRequests > 1)
-    .sort((a, b) => failedFraction(b) - failedFraction(a));
+  const failing = impact.journeys.filter(({ failedRequests }) => failedRequests > 1).sort(descending(failedFraction));
   // Skip the few requests that blocked callers keep in a queue.
   const backlogs = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),
@@ -216,8 +214,8 @@ function notesOf(
   const behind = stuck.filter((node) => usual.growing.includes(node));
   const excluded = usual.growing.filter((node) => !stuck.includes(node));
   const open = effects.find(({ type, forMs }) => type !== "cold" && forMs === undefined);
-  const deadlineMs = Math.max(
-    ...network.pools.map(({ queue }) => (queue.expiring > 0 ? 1000 * queue.settings.maxWaitSeconds : 0)),
+  const deadlineMs = maxOf(network.pools, ({ queue }) =>
+    queue.expiring > 0 ? 1000 * queue.settings.maxWaitSeconds : 0,
   );
   const burstable = network.pools.flatMap(({ station, queue }) =>
     station.cpuQuota?.earnsCredits && queue.length > 0 ? queue.settings.node : [],

@@ -14,7 +14,7 @@ import { createTrial } from "#src/core/remedies/usages.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -112,7 +112,7 @@ export function scaleAheadFix({ impact, normal, settled, fleets }: TimedResult):
     late.filter((each) => each.node === node.id).map(({ to }) => [node.id, instanceCountSettings(node, kind, to)]),
   );
   const counts = late
-    .toSorted((a, b) => b.to - b.from - (a.to - a.from))
+    .toSorted(descending(({ from, to }) => to - from))
     .map(({ node, from, to }) => `${nodeName(normal.design, node)} from ${count(from)} to at least ${count(to)}`);
   const edit = { nodeSettings: Object.fromEntries(settings) };
   const purpose = late.some(({ lost }) => lost > 0) ? "for spare capacity" : "ahead of time";

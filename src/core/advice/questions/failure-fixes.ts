@@ -12,7 +12,7 @@ import { insufficientRedundancyRuleId, zoneOutageRuleId } from "#src/core/risks/
 import { createDesignFacts } from "#src/core/risks/evaluation/design-facts.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -147,7 +147,7 @@ function isolate(
     const [usualMs, withinSloMs] = [suggestedTimeoutMs(call), roundDown(slackMs / (1 + call.retries), 2)];
     return withinSloMs < usualMs && call.fractionSlowerThan(withinSloMs) < minErrorRate ? withinSloMs : usualMs;
   };
-  const timeoutMs = Math.max(...calls.map(timeoutOf));
+  const timeoutMs = maxOf(calls, timeoutOf);
   if (!Number.isFinite(timeoutMs)) return [];
   const timeout = `a ${formatDurationMs(timeoutMs)} timeout`;
   const change = (title: string, caveat: string, settings: Settings): CandidateFix => {

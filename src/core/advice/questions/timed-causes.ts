@@ -3,7 +3,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { descending, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, idsOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
@@ -98,8 +98,7 @@ export function timedCauses(
     rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (ownerOf(node) === id ? peak : 0));
   // Without a spike, an overload that another component's failure causes counts toward that failure.
   const failedByOverload = failures.length < effects.length ? rejectedBy : failedBy;
-  const overloaded = overloadedBy(timed)
-    .map(({ id }) => id)
+  const overloaded = idsOf(overloadedBy(timed))
     .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
     .sort(descending(harmOf));
   const late = lateFleets(timed)

@@ -11,7 +11,7 @@ import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { descending, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, idsOf, joinNonEmpty, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
@@ -220,7 +220,7 @@ function settingKeys({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit):
   const changes = [...Object.entries(nodeSettings ?? {}), ...Object.entries(edgeSettings ?? {})];
   return [
     ...changes.flatMap(([id, settings]) => Object.keys(settings).map((key) => `${id} ${key}`)),
-    ...newNodes.map(({ id }) => id),
+    ...idsOf(newNodes),
   ];
 }
 
@@ -233,7 +233,7 @@ function combine(earlier: readonly CandidateFix[], added: readonly CandidateFix[
     Object.fromEntries(
       Object.entries(settings).map(([key, own]) => {
         const values = fixes.flatMap(({ edit }) => edit.nodeSettings?.[id]?.[key] ?? []);
-        return [key, typeof own === "number" ? Math.max(...values.map(Number)) : (values.at(-1) ?? own)];
+        return [key, typeof own === "number" ? maxOf(values, Number) : (values.at(-1) ?? own)];
       }),
     );
   return fixes.map((fix) => {
@@ -254,7 +254,7 @@ function formatCost(monthly: number, { impact: { durationMs } }: TimedResult, is
 function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boolean): readonly PricedFix[] {
   const nodesOf = ({ edit }: CandidateFix): readonly string[] => [
     ...Object.keys(edit.nodeSettings ?? {}),
-    ...(edit.newNodes ?? []).map(({ id }) => id),
+    ...idsOf(edit.newNodes ?? []),
   ];
   return fixes.map((fix) => {
     const { node, title, edit, caveat, isPermanent } = fix;
@@ -271,7 +271,7 @@ function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boo
           ? "Its price isn't set."
           : "No added cost at normal traffic.";
     const detail = [monthly >= 1 && formatCost(monthly, original, isSpike && !isPermanent), caveat];
-    return { node, title, detail: detail.filter(Boolean).join(" ") || noCost, edit, monthly, isPermanent };
+    return { node, title, detail: joinNonEmpty(detail, " ") || noCost, edit, monthly, isPermanent };
   });
 }
 

@@ -5,7 +5,7 @@ import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { RequestLog } from "#src/core/transient/request-log.ts";
 import { isMoreLoad } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { indexById, unique } from "#src/core/util/collections.ts";
+import { descending, idsOf, indexById, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { nodeWaitsFor } from "#src/core/what-if/waits-for.ts";
@@ -16,7 +16,7 @@ const isLimiting = (load: NodeLoad): boolean =>
 /** Returns the components that make a backlog grow under normal traffic: its consumer, or the consumer's dependencies. */
 export function usualLimitsOf({ normal }: TimedResult, consumer: string): readonly string[] {
   const limits = normal.loads().filter((load) => isLimiting(load) && nodeWaitsFor(normal.analysis, consumer, load.id));
-  return limits.length > 0 ? limits.map(({ id }) => id) : [consumer];
+  return limits.length > 0 ? idsOf(limits) : [consumer];
 }
 
 /** Returns the components that the question overloads, or overloads further, busiest first. */
@@ -27,7 +27,7 @@ export function overloadedBy({ normal, settled }: TimedResult): readonly NodeLoa
     .filter(isLimiting)
     .filter(({ id }) => !settled.compiled.state.down.has(id))
     .filter(({ id, demandUtilization }) => isMoreLoad(demandUtilization, before.get(id)?.demandUtilization ?? 0))
-    .sort((a, b) => b.demandUtilization - a.demandUtilization);
+    .sort(descending(({ demandUtilization }) => demandUtilization));
 }
 
 /** Returns the databases whose failover waits for an operator. */

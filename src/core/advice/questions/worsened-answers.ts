@@ -1,6 +1,6 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
@@ -40,7 +40,7 @@ const measures: readonly Measure[] = [
   { name: "peak backlog", read: (result) => unlessBehind(result, result.impact.peakBacklog), format: count, floor: 20 },
   {
     name: "highest p99 latency",
-    read: ({ impact }) => Math.max(0, ...impact.journeys.map(({ p99Ms }) => p99Ms ?? Infinity)),
+    read: ({ impact }) => maxOf(impact.journeys, ({ p99Ms }) => p99Ms ?? Infinity, 0),
     format: (ms) => formatLatency(ms),
     factor: 2,
     floor: 100,

@@ -3,7 +3,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { breakPolicies, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { appendTo, ascending, joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, joinNonEmpty, keyBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type FrameContent, listRows, type RowContent, type RowList, type Span } from "./list-rows.ts";
 import { bottomOf, placeRow, rightOf, textBlock } from "./place-row.ts";
@@ -229,7 +229,7 @@ class RowStack {
     const [y = 0, ...dividers] = branches.map((branch) => branch.y);
     const titles = branches.flatMap(({ title }) => title ?? []);
     const boxes = [...this.contentBoxes().filter((box) => box.y > y), ...titles.map(({ box }) => box)];
-    const x = Math.max(this.#columns.left - 2, Math.min(...boxes.map((box) => box.x)) - 6);
+    const x = Math.max(this.#columns.left - 2, minOf(boxes, (box) => box.x) - 6);
     const box = { x, y, width: maxOf(boxes, rightOf) + 6 - x, height: this.advance(6) + 2 - y };
     this.frames.push({ type: frame.type, box, titles, dividers });
   }

@@ -17,6 +17,7 @@ import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, toSingleLine } from "#src/core/util/format.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type ChipContent, conditionChips, isOnce, participantName } from "./row-text.ts";
 import type { SequenceOptions } from "./sequence-layout.ts";
@@ -145,7 +146,7 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
       isAfterResponse,
       startMs,
       addedMs,
-      eachMs: Number.isFinite(eachMs) ? eachMs : null,
+      eachMs: finiteOrNull(eachMs),
     });
     const scope = { depth: depth + 1, parentKey: step.key, isAfterResponse, isUnfolded: hops.length < path.length };
     if (!isFolded) addItems(last.items, scope, startMs + addedMs);

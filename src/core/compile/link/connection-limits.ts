@@ -4,7 +4,8 @@ import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
-import { instanceCountOf, upstreamPolicyOf } from "./upstreams.ts";
+import { maxInstancesOf } from "../resolve/resolved-design.ts";
+import { upstreamPolicyOf } from "./upstreams.ts";
 
 // The analytic solver applies a proxy's connection limit at the target's station if a request occupies a server there
 // for as long as its connection. Otherwise, it treats the limit as a connection pool.
@@ -63,7 +64,7 @@ export function withConnectionLimit(resolved: ResolvedDesign, node: ResolvedNode
   const { serving } = node;
   if (limit === null || serving === null) return station;
   const { connections, queueTimeoutMs } = limit;
-  const [instances, servers] = [instanceCountOf(node), Math.min(connections, serving.concurrency)];
+  const [instances, servers] = [maxInstancesOf(node), Math.min(connections, serving.concurrency)];
   const positions = connections - servers;
   // The target rejects requests before they reach the limit.
   if (positions > (station.queueLimit ?? positions)) return station;
@@ -95,7 +96,7 @@ export function withConnectionLimit(resolved: ResolvedDesign, node: ResolvedNode
 export function connectionPoolOf(resolved: ResolvedDesign, edge: ResolvedEdge): Partial<ResolvedEdge> | null {
   const policy = upstreamPolicyOf(edge);
   if (policy === null || policy.maxConnections === null || stationLimitAt(resolved, edge.target) !== null) return null;
-  const connectionPool = policy.maxConnections * instanceCountOf(edge.target);
+  const connectionPool = policy.maxConnections * maxInstancesOf(edge.target);
   if (edge.connectionPool !== null && edge.connectionPool <= connectionPool) return null;
   const newConnectionRatio = edge.newConnectionRatio ?? (edge.connectionPool === null ? 1 : 0);
   return { connectionPool, pendingLimit: policy.queueLimit, newConnectionRatio };

@@ -1,6 +1,7 @@
 import type { ProxyCall, Upstream, UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
 import { appendTo, maxBy, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import { maxInstancesOf } from "../resolve/resolved-design.ts";
 import { checkedDependencies } from "./deep-health-checks.ts";
 
 /** Returns the policy that an edge's source applies to it, or null if the edge isn't a proxy's route to a target. */
@@ -47,7 +48,7 @@ export function findUpstreams(resolved: ResolvedDesign): ReadonlyMap<number, Ups
         targets: edges.map((edge) => ({
           edge: edge.index,
           node: edge.target.index,
-          instances: hasSeparateInstances(edge.target) ? instanceCountOf(edge.target) : 1,
+          instances: hasSeparateInstances(edge.target) ? maxInstancesOf(edge.target) : 1,
           dependencies: checkedDependencies(resolved, edge).map(({ index, target }) => ({
             edge: index,
             node: target.index,
@@ -72,10 +73,6 @@ function slowestHealthCheck({ healthCheck }: UpstreamPolicy, edges: readonly Res
   return maxBy(checks, ({ intervalMs, failedChecks }) => intervalMs * failedChecks) ?? healthCheck;
 }
 
-export function instanceCountOf({ serving }: ResolvedNode): number {
-  return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
-}
-
 /** A proxy can't choose among instances that share a queue, or that each store different keys. */
 function hasSeparateInstances({ serving, kind, rawSettings }: ResolvedNode): boolean {
   return serving?.dispatch !== "shared-queue" && kind.role !== "store" && kind.partitioning(rawSettings) === null;
@@ -98,7 +95,7 @@ export function proxyCallOf(edge: ResolvedEdge, upstream: Upstream, operation: "
 }
 
 function countInstances({ index, target }: ResolvedEdge, targets: Upstream["targets"]): number {
-  return sumBy(targets, ({ edge, instances }) => (edge === index ? instanceCountOf(target) : instances));
+  return sumBy(targets, ({ edge, instances }) => (edge === index ? maxInstancesOf(target) : instances));
 }
 
 /** Returns the retries that can add load to a running target. A failed connection adds none. */

@@ -1,4 +1,5 @@
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { MultiKeyLookup, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { createCallGroup } from "../resolve/call-group.ts";
@@ -214,8 +215,7 @@ function callsForOutcome(
   outcome: "hit" | "miss" | null,
   plan: PlanContext,
 ): Program {
-  const isOwn = (edge: ResolvedEdge): boolean =>
-    (edge.condition === "hit" || edge.condition === "miss") && edge.of === node.node.id;
+  const isOwn = (edge: ResolvedEdge): boolean => isCacheCondition(edge.condition) && edge.of === node.node.id;
   const planForMisses = (missed: number): Program =>
     planCallsInOrder(
       edges.flatMap((edge) => {

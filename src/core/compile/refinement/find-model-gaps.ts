@@ -1,4 +1,5 @@
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { type PreparedAnalysis, solutionAt } from "../analyze.ts";
 import { ignoredSettingGaps } from "./ignored-setting-gaps.ts";
 import type { GapCheck, ModelGap } from "./model-gap.ts";
@@ -44,5 +45,5 @@ export function findModelGaps(analysis: PreparedAnalysis, load: number): readonl
   const { solution, detail } = solutionAt(analysis, load);
   if (!solution.isConverged || detail !== "distributions") return [];
   const gaps = stageBudget(prepared).run(() => checks.flatMap((check) => check({ compiled, prepared, solution })));
-  return (gaps ?? []).filter(({ error }) => error >= MIN_ERROR).toSorted((a, b) => b.error - a.error);
+  return (gaps ?? []).filter(({ error }) => error >= MIN_ERROR).toSorted(descending(({ error }) => error));
 }

@@ -1,3 +1,4 @@
+import { recordName } from "#src/core/design/names.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import { describeEdgeCalls, nameOf } from "../resolve/display-names.ts";
 import {
@@ -55,7 +56,7 @@ function arrivalGaps({ compiled, solution }: GapContext, busy: ReturnType<typeof
     const pattern = journey.arrivals?.pattern;
     const hasBursts = compiled.model.journeys[index]?.bursts !== undefined;
     if (!hasBursts && pattern !== "deterministic" && pattern !== "trace") return [];
-    const name = journey.name ?? journey.id;
+    const name = recordName(journey);
     const queues = busy.filter(({ node }) => solution.journeys[index]?.breakdown.some((row) => row.node === node));
     if (pattern === "deterministic" || pattern === "trace") {
       const warnings = [randomArrivalsWarning(journey, pattern)];

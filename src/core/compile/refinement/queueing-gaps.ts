@@ -1,4 +1,4 @@
-import { forEachStep, isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
+import { forEachStep, isFork, someStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
@@ -153,7 +153,7 @@ function nodesReachedFrom({ compiled: { model } }: GapContext, start: Program, o
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const { program, node } = next;
     forEachStep(program, (step) => {
-      if (step.op === "work" || step.op === "hold") nodes.add(node);
+      if (usesStation(step)) nodes.add(node);
       const calls = step.op === "call" ? [step.call] : step.op === "lookup" ? [step.callOnHit, step.callOnMiss] : [];
       for (const call of calls) {
         const index = model.calls[call]?.routine ?? -1;

@@ -1,3 +1,4 @@
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { CallGroup } from "./call-group.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
@@ -25,7 +26,7 @@ export function findLookups(
     const caches = new Set([cacheId]);
     const dependents = new Set<ResolvedEdge>();
     for (const call of later.flatMap((group) => group.edges)) {
-      if ((call.condition !== "hit" && call.condition !== "miss") || !caches.has(call.of ?? "")) continue;
+      if (!isCacheCondition(call.condition) || !caches.has(call.of ?? "")) continue;
       dependents.add(call);
       caches.add(cacheReadBy(call) ?? cacheId);
     }

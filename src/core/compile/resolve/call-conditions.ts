@@ -2,6 +2,7 @@ import { isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside
 import type { Design } from "#src/core/design/document.ts";
 import type { EdgeSettings } from "#src/core/design/edge-settings.ts";
 import { cacheMissRule } from "#src/core/design/guesses.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { meanCalls } from "./call-plan.ts";
 import { readersAt, receivesOnlyWrites } from "./read-write-operations.ts";
@@ -42,7 +43,7 @@ export function resolveConditions(
     const isGuessedMiss = edge.guessed?.["condition"] === cacheMissRule;
     const { condition } = settings;
     if (condition !== undefined && !isGuessedMiss) {
-      const dependsOnCache = condition === "hit" || condition === "miss";
+      const dependsOnCache = isCacheCondition(condition);
       const of = settings.of ?? (dependsOnCache ? (isCache ? source.node.id : lookups.nearest(callIndex)) : null);
       const { exceptions = noExceptions } =
         condition === "miss" && !isCache && !settings.of ? lookups.missesBefore(callIndex, of) : {};
@@ -107,10 +108,6 @@ export function followsRoutes({ journeyCalls }: ResolvedEdge): boolean {
   if (journeyCalls === undefined) return false;
   const calls = [...journeyCalls].flatMap(([id, each]) => each.filter((call) => meanCalls(call, id) > 0));
   return calls.length > 0 && calls.every(({ callIndex }) => callIndex !== undefined);
-}
-
-export function isCacheCondition({ condition }: CallCondition): boolean {
-  return condition === "hit" || condition === "miss";
 }
 
 export function conditionFor(edge: ResolvedEdge, journeyId: string): CallCondition {

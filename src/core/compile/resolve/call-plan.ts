@@ -1,3 +1,4 @@
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
 import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./cache-lookups.ts";
@@ -166,7 +167,7 @@ function tolerateCacheFailure(edge: ResolvedEdge, context: PlanContext): Resolve
 function planMixedOperations(applicable: readonly ResolvedEdge[], context: PlanContext): readonly ResolvedEdge[] {
   const edges = applicable.map((edge) => ({ ...edge, operation: operationOver(edge, context.operation) }));
   return edges.flatMap((edge): readonly ResolvedEdge[] => {
-    if (edge.condition !== "hit" && edge.condition !== "miss") return [edge];
+    if (!isCacheCondition(edge.condition)) return [edge];
     const always = { ...edge, condition: "always" } as const;
     const isCacheRead = edges.some(({ cache, operation }) => cache?.node.id === edge.of && operation === "read");
     if (isCacheRead) return [edge.operation === "write" && edge.conditionInferred ? always : edge];
@@ -207,7 +208,7 @@ function planGroups(groups: readonly CallGroup[], outcomes: CacheOutcomes, conte
 }
 
 function matchesCacheOutcomes(edge: ResolvedEdge, outcomes: CacheOutcomes, context: PlanContext): boolean {
-  if (edge.condition !== "hit" && edge.condition !== "miss") return true;
+  if (!isCacheCondition(edge.condition)) return true;
   if (context.operation === "write") return true;
   // A cache behind another that hit has no outcome, so neither its hit edges nor its miss edges run.
   return edge.of !== null && outcomes.get(edge.of) === edge.condition;

@@ -1,4 +1,5 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Program, RouteOption, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { addTo, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
@@ -107,7 +108,7 @@ export function mergeCopies(
 ): readonly ResolvedEdge[] {
   if (edges.every(({ copyGroup, index }) => copyGroup === index)) return edges;
   const timingOf = ({ condition, of }: ResolvedEdge): string =>
-    condition === "hit" || condition === "miss" ? `${condition} ${of}` : "";
+    isCacheCondition(condition) ? `${condition} ${of}` : "";
   // A route can call the same copies again.
   const roundOf = (call: ResolvedEdge): number =>
     call.callIndex === undefined ? 0 : edges.filter(({ index }) => index === call.index).indexOf(call);

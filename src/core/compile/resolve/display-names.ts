@@ -1,6 +1,7 @@
+import { recordName } from "#src/core/design/names.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-export const nameOf = ({ node }: ResolvedNode): string => node.name ?? node.id;
+export const nameOf = ({ node }: ResolvedNode): string => recordName(node);
 
 /** Describes an edge by its endpoints, because users don't see edge IDs. */
 export const describeEdgeCalls = ({ source, target }: ResolvedEdge): string =>

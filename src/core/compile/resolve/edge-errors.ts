@@ -1,4 +1,5 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { nameOf } from "./display-names.ts";
 import { maxCalls } from "./rate-errors.ts";
 import type { ResolvedDesign } from "./resolved-design.ts";
@@ -52,7 +53,7 @@ export function findEdgeErrors(resolved: ResolvedDesign): readonly Problem[] {
           );
       }
     }
-    if (edge.condition === "hit" || edge.condition === "miss") {
+    if (isCacheCondition(edge.condition)) {
       const cache = edge.of === null ? undefined : resolved.nodeById.get(edge.of);
       if (cache === undefined || cache.hitRatio === null) {
         problems.push({

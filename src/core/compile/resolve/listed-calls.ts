@@ -1,7 +1,8 @@
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { ascending, groupBy, keyBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { isAdmissionTarget } from "./admission-checks.ts";
-import { always, CacheAsideLookups, isCacheCondition, type TargetsOf } from "./call-conditions.ts";
+import { always, CacheAsideLookups, type TargetsOf } from "./call-conditions.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { picksOneTarget, withCopyGroups } from "./copies.ts";
 import { withTargetShares } from "./listed-targets.ts";
@@ -122,7 +123,7 @@ function withConditions(
   const aside = new CacheAsideLookups(unresolved, targetsOf, () => [""]);
   const lookupsFor = (call: ResolvedEdge, position: number): readonly ResolvedEdge[] => {
     if (picksOneTarget(call.source) || call.source.kind.role === "broker") return [];
-    if (isCacheCondition(call)) return reads;
+    if (isCacheCondition(call.condition)) return reads;
     if (!call.conditionInferred || call.mode !== "synchronous" || call.operation === "write") return [];
     if (call.source.kind.role === "router" || !aside.canGuard(position)) return [];
     // A write calls both the cache and the data store. The condition only shows that it can do without the cache.
@@ -135,7 +136,7 @@ function withConditions(
     const { source, conditionInferred, mode, of } = call;
     const condition = call.condition === "hit" ? "hit" : "miss";
     const isOwn = source.kind.role === "cache" && (of ?? source.node.id) === source.node.id;
-    if (isOwn && (isCacheCondition(call) || (conditionInferred && mode === "synchronous")))
+    if (isOwn && (isCacheCondition(call.condition) || (conditionInferred && mode === "synchronous")))
       return { ...call, condition, of: condition === "hit" && visit === "write" ? null : source.node.id };
     const lookup = nearestLookup(
       call,

@@ -3,6 +3,7 @@ import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Solver } from "../compiled-design.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { maxInstancesOf } from "./resolved-design.ts";
 
 /** Returns the server connections per instance from a pooler to a target. Null if the source isn't a pooler. */
 export function poolerConnections({ expectations, serving }: ResolvedNode, { settings }: ResolvedNode): number | null {
@@ -60,18 +61,17 @@ function sessionFraction({ incoming, outgoing }: ResolvedDesign, { index }: Reso
 }
 
 function pooledConnections(edges: readonly ResolvedEdge[] = []): number {
-  return sumBy(edges, (edge) => (edge.connectionPool ?? 0) * maxInstancesOf(edge));
+  return sumBy(edges, (edge) => (edge.connectionPool ?? 0) * maxInstancesOf(edge.source));
 }
 
 /** Returns the most connections that a pooler's callers can open. Infinite if one has no pool and doesn't block. */
 function clientConnections({ incoming }: ResolvedDesign, { index }: ResolvedNode): number {
-  return sumBy(incoming[index] ?? [], (edge) => (edge.connectionPool ?? maxCallsOf(edge)) * maxInstancesOf(edge));
+  return sumBy(
+    incoming[index] ?? [],
+    (edge) => (edge.connectionPool ?? maxCallsOf(edge)) * maxInstancesOf(edge.source),
+  );
 }
 
 function maxCallsOf({ source: { serving }, concurrentCalls }: ResolvedEdge): number {
   return serving?.holdsWorkerWhileWaiting === true ? serving.concurrency * concurrentCalls : Number.POSITIVE_INFINITY;
-}
-
-function maxInstancesOf({ source: { serving } }: ResolvedEdge): number {
-  return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
 }

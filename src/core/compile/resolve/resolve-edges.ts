@@ -1,5 +1,6 @@
 import { cacheBehind } from "#src/core/component-api/cache-aside.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeDefaults, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
@@ -89,7 +90,7 @@ export function inferMode(
 /** Returns the mode of an edge that doesn't set one. `incoming` is the default mode of the target's component type. */
 export function defaultEdgeMode(source: Role, target: Role, incoming: ResolvedEdge["mode"]): ResolvedEdge["mode"] {
   if (source === "broker") return "asynchronous";
-  if ((source === "store" || source === "replica") && target === "replica") return "replication";
+  if (isStoreRole(source) && target === "replica") return "replication";
   return incoming;
 }
 

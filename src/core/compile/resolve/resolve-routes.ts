@@ -1,7 +1,8 @@
 import type { Journey } from "#src/core/design/document.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { always, edgesForJourney, isCacheCondition, journeyCallOf } from "./call-conditions.ts";
+import { always, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { applicableEdges, meanCalls } from "./call-plan.ts";
 import { isListable, resolveListedCalls } from "./listed-calls.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
@@ -73,7 +74,7 @@ function summarize(edge: ResolvedEdge, uses: ReadonlyMap<string, JourneyVisit>):
   );
   const [first] = made;
   if (first === undefined)
-    return uses.size === 0 ? {} : { calls: 0, ...(isCacheCondition(edge) && always), exceptions: new Map() };
+    return uses.size === 0 ? {} : { calls: 0, ...(isCacheCondition(edge.condition) && always), exceptions: new Map() };
   const totals = [...uses].map(([id, { calls }]) => [id, sumBy(calls, (call) => meanCalls(call, id))] as const);
   const total = totals[0]?.[1] ?? 0;
   const reads = made.filter(({ operation }) => operation === "read");

@@ -230,3 +230,13 @@ export function containersOf(nodes: Table<DesignNode>, node: DesignNode): readon
   }
   return containers;
 }
+
+/** Returns -1 if the node doesn't exist. */
+export function nodeIndexOf({ nodeById }: Pick<ResolvedDesign, "nodeById">, id: string): number {
+  return nodeById.get(id)?.index ?? -1;
+}
+
+/** Returns the autoscaler's limit, or else the fixed instance count. */
+export function maxInstancesOf({ serving }: ResolvedNode): number {
+  return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
+}

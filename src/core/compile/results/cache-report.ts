@@ -5,9 +5,10 @@ import { type Staleness, stalenessOf } from "#src/core/engine/caching/staleness.
 import { stampedeCalls } from "#src/core/engine/caching/stampede.ts";
 import { warmUpTime } from "#src/core/engine/caching/warm-up.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, maxOf } from "#src/core/util/collections.ts";
 import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { payloadsOf } from "../resolve/batches.ts";
@@ -134,7 +135,7 @@ function cacheMetricsOf(computed: ComputedCache): CacheMetrics {
     const total = totalRate(demand);
     return {
       warmUp: warmUpTime(demand, content.capacityKeys, cache.hitRatio, warmFraction),
-      hottestFraction: total === 0 ? 0 : demand.reduce((max, { rate }) => Math.max(max, rate), 0) / total,
+      hottestFraction: total === 0 ? 0 : maxOf(demand, ({ rate }) => rate, 0) / total,
       staleness: null,
     };
   });
@@ -159,12 +160,7 @@ function stalenessAt(computed: ComputedCache, { reads, stalingWrites }: Rates, u
   return metrics.staleness.result;
 }
 
-const configuredExactness: Accuracy = {
-  kind: "exact",
-  model: "Configured hit ratio",
-  source: "Definition",
-  typicalErrorPercent: null,
-};
+const configuredExactness: Accuracy = exact("Configured hit ratio", "Definition");
 
 const policies: Readonly<Record<Eviction, Pick<Accuracy, "model" | "source" | "typicalErrorPercent">>> = {
   lru: {
@@ -184,10 +180,9 @@ const policies: Readonly<Record<Eviction, Pick<Accuracy, "model" | "source" | "t
 function exactnessOf({ behind }: ResolvedCache, { content }: ComputedCache): Accuracy {
   const policy = policies[content.eviction];
   if (behind.length === 0) return { kind: "approximation", ...policy };
-  return {
-    kind: "approximation",
-    model: `${policy.model} behind another cache, with requests spaced by at least that cache's eviction time`,
-    source: `${policy.source}; Martina, Garetto, Leonardi 2014`,
-    typicalErrorPercent: 5,
-  };
+  return approximation(
+    `${policy.model} behind another cache, with requests spaced by at least that cache's eviction time`,
+    `${policy.source}; Martina, Garetto, Leonardi 2014`,
+    5,
+  );
 }

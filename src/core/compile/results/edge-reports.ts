@@ -1,5 +1,6 @@
 import type { CallBytes } from "#src/core/design/call-bytes.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type {
   EdgeReport,
@@ -250,7 +251,7 @@ function nonQueueingPoolReport(
     queueLength: 0,
     backlogGrowthPerSecond: 0,
     saturated: false,
-    exactness: { kind: "exact", model: "Little's law", source: "Little 1961", typicalErrorPercent: null },
+    exactness: exact("Little's law", "Little 1961"),
   };
 }
 

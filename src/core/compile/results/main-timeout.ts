@@ -1,6 +1,6 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
 /** Returns the timeout that fails the most requests of a journey, unless most of its errors have another cause. */
@@ -30,5 +30,5 @@ export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: str
   });
   const totalPerSecond = sumBy(timeouts, ({ perSecond }) => perSecond);
   if (totalPerSecond <= (journey.offeredPerSecond * journey.errorRate) / 2) return undefined;
-  return timeouts.sort((a, b) => b.perSecond - a.perSecond)[0]?.timeout;
+  return timeouts.sort(descending(({ perSecond }) => perSecond))[0]?.timeout;
 }

@@ -1,6 +1,6 @@
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import type { OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
-import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Limiter, Program } from "#src/core/engine/model/analysis-model.ts";
@@ -227,7 +227,7 @@ function awaitedStations(model: AnalysisModel, stations: ReadonlySet<number>): R
     const found = new Set<number>();
     for (const program of programs) {
       forEachStep(program, (step) => {
-        if (step.op === "work" || step.op === "hold") found.add(step.station);
+        if (usesStation(step)) found.add(step.station);
         for (const { call, isSync } of callsOf(step)) {
           const callee = model.routines[model.calls[call]?.routine ?? -1];
           if (isSync && callee !== undefined) programs.add(callee.program);

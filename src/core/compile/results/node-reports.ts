@@ -2,6 +2,7 @@ import { exceedsModelMemory } from "#src/core/component-api/models/model-server.
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { countAtTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -45,12 +46,7 @@ const doesNotFail: NodeOutages = {
   importance: null,
 };
 
-const passThrough: Accuracy = {
-  kind: "exact",
-  model: "Pass-through (no queue)",
-  source: "Definition",
-  typicalErrorPercent: null,
-};
+const passThrough: Accuracy = exact("Pass-through (no queue)", "Definition");
 
 export function nodeReporter(
   solved: SolvedDesign,

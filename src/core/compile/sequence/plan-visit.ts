@@ -1,3 +1,4 @@
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import type { SequenceCall } from "#src/core/results/journey-sequence.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
@@ -162,7 +163,7 @@ function conditionOf(edge: ResolvedEdge, outlined: OutlinedCall, operation: Oper
   const { condition, conditionInferred } = edge;
   if (outlined.refreshProbability !== undefined) return "hit";
   if (condition === "fallback") return condition;
-  if ((condition !== "hit" && condition !== "miss") || !outlined.followsLookup) return "always";
+  if (!isCacheCondition(condition) || !outlined.followsLookup) return "always";
   const isOwnCache = edge.of === edge.source.node.id;
   // A proxy without a cache forwards every request.
   if (isOwnCache && conditionInferred && edge.source.kind.hitRatio(edge.source.node.settings ?? {}) === 0)

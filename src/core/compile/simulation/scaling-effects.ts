@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { type AutoCountScaling, assumedScalingMs, countAt, replacedAfterMs } from "../auto-count-scaling.ts";
 import type { ResolvedDesign } from "../resolve/resolved-design.ts";
 import type { NodeScale } from "../resolve/scaled-nodes.ts";
@@ -45,5 +46,5 @@ export function withScaling(
       }),
     ),
   );
-  return [...replaced, ...scheduled].sort((a, b) => a.startMs - b.startMs);
+  return [...replaced, ...scheduled].sort(ascending(({ startMs }) => startMs));
 }

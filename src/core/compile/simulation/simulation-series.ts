@@ -8,7 +8,7 @@ import {
   type SimulationLogEvent,
 } from "#src/core/engine/simulation/replication-record.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { maxRateOf } from "../link/rate-limits.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
@@ -36,7 +36,7 @@ export function seriesPoints(
   const [firstRecord] = records;
   if (firstRecord === undefined) return [];
   const { intervalMs } = firstRecord.series;
-  const intervals = Math.min(...records.map(({ series }) => series.intervals));
+  const intervals = minOf(records, ({ series }) => series.intervals);
   const endMs = firstRecord.warmUpMs + firstRecord.measuredMs;
   const all = records.map(({ series }) => series);
   const nodeStations = stationsByNode(compiled);
@@ -114,7 +114,7 @@ function stationsByNode(compiled: CompiledDesign): readonly NodeStations[] {
     const { kind, quotas = [] } = resolved.nodes[node] ?? {};
     const limit = kind?.role === "external" ? rateLimits.get(node) : undefined;
     const limiter = limit?.type === "limiter" ? model.limiters[limit.limiter] : undefined;
-    const otherLimit = limit?.type === "shaper" ? limit.limit.ratePerSecond : Math.min(...quotas.map(maxRateOf));
+    const otherLimit = limit?.type === "shaper" ? limit.limit.ratePerSecond : minOf(quotas, maxRateOf);
     const ratePerSecond = limiter === undefined ? otherLimit : limitPerSecond(limiter);
     return { servers, queues: stations, imbalance, ratePerSecond, skipsServers: skipsServers(compiled, node) };
   });
@@ -152,7 +152,7 @@ function nodePoint(
     id,
     arrivalsPerSecond,
     errorRate: failed === 0 ? 0 : failed / (completed + failed),
-    queueLength: (nodeStations?.queues ?? []).reduce((sum, station) => sum + atStation(station, "waiting"), 0),
+    queueLength: sumBy(nodeStations?.queues ?? [], (station) => atStation(station, "waiting")),
     utilization,
     offeredUtilization: servers > 0 ? Math.max(utilization * excess * imbalance, limitUtilization) : null,
     servers,

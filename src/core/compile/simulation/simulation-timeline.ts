@@ -1,6 +1,7 @@
 import type { Problem, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 import { spreadZones, zoneLosses, zonesDownIn } from "../resolve/zone-losses.ts";
@@ -26,7 +27,7 @@ export function timelineOf(
   }
   if (problems.length > 0) return fail(problems);
   timeline.push(...zoneOutageEffects(resolved, scenario.effects ?? []));
-  return succeed(timeline.map(afterHealthyStart).sort((first, second) => first.startMs - second.startMs));
+  return succeed(timeline.map(afterHealthyStart).sort(ascending(({ startMs }) => startMs)));
 }
 
 /**

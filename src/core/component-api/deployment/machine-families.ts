@@ -1,4 +1,5 @@
 import type { Vendor } from "#src/core/design/prices.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import table from "./machine-families.json" with { type: "json" };
 
@@ -77,7 +78,7 @@ export function machinesOfFamily(family: string): readonly Machine[] {
       gpu: row.gpu === undefined ? null : { name: row.gpu, count, ...perGpu },
       minNodes: row.minNodes ?? 1,
     }))
-    .sort((first, second) => first.memoryBytes - second.memoryBytes);
+    .sort(ascending(({ memoryBytes }) => memoryBytes));
 }
 
 /** Returns null if the family's sizes aren't proportional to their vCPUs. */

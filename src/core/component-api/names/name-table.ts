@@ -1,3 +1,4 @@
+import { ownField } from "#src/core/design/json-value.ts";
 import { appendTo, groupBy } from "#src/core/util/collections.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
@@ -126,6 +127,6 @@ export function namesOfKind(kind: string): string[] {
 
 /** Returns the title of the preset to use for a generic managed product of this type, such as "managed Kafka". */
 export function managedPresetTitle(kind: string): string | null {
-  const rows = Object.hasOwn(englishRows, kind) ? englishRows[kind] : undefined;
+  const rows = ownField(englishRows, kind);
   return rows?.find(({ isManagedDefault }) => isManagedDefault)?.preset ?? null;
 }

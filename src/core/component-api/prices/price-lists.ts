@@ -1,5 +1,5 @@
 import { type PricedResource, type PriceListName, pricedResources } from "#src/core/design/prices.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { ascending, definedFields } from "#src/core/util/collections.ts";
 import { aws } from "./aws.ts";
 import { azure } from "./azure.ts";
 import { googleCloud } from "./google-cloud.ts";
@@ -25,7 +25,7 @@ function medianOf(resource: PricedResource): Price {
   const known = providers
     .map(({ title, prices }) => ({ title, ...prices[resource] }))
     .flatMap((price) => (price.value === null ? [] : [{ ...price, value: price.value }]))
-    .sort((first, second) => first.value - second.value);
+    .sort(ascending(({ value }) => value));
   const median = known[Math.floor(known.length / 2)];
   if (median === undefined) return aws.prices[resource];
   const unverifiedProviders = known.filter(({ confidence }) => confidence === "estimate").map(({ title }) => title);

@@ -2,7 +2,7 @@ import { ascending, sumBy } from "#src/core/util/collections.ts";
 import type { Design, Position } from "../document.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box, Size } from "../geometry/box.ts";
-import { zeroPoint } from "../geometry/box.ts";
+import { bottomRightOf, zeroPoint } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { rowGap } from "../node-sizes.ts";
@@ -35,7 +35,7 @@ export function closeGaps(design: Design, vacated: readonly Box[], isContainer: 
     const box = boxes.get(id);
     if (box === undefined) continue;
     const [own, anchor] = [shiftOf(box), shiftOf(boxes.get(anchorIdOf(item) ?? ""))];
-    const far = shiftOf({ x: box.x + box.width, y: box.y + box.height });
+    const far = shiftOf(bottomRightOf(box));
     if (own.x !== anchor.x || own.y !== anchor.y)
       positions.set(id, { x: position.x + own.x - anchor.x, y: position.y + own.y - anchor.y });
     if (own.x !== far.x || own.y !== far.y)

@@ -1,3 +1,4 @@
+import { recordName } from "#src/core/design/names.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, DesignEdge, DesignNode, JsonValue, PinnedSegment, Table } from "../document.ts";
@@ -51,7 +52,7 @@ export function replicaSetting(
 ): { readonly node: DesignNode; readonly key: string; readonly value: JsonValue } | null {
   if (replica.kind !== "read-replica" || kinds.checkSettings(primary.kind, { readFrom: "replicas" }).length > 0)
     return null;
-  const isStandby = replica.settings?.["failoverOnly"] ?? standbyName.test(replica.name ?? replica.id);
+  const isStandby = replica.settings?.["failoverOnly"] ?? standbyName.test(recordName(replica));
   const [node, key, value] = isStandby ? [replica, "failoverOnly", true] : [primary, "readFrom", "replicas"];
   return node.settings?.[key] === undefined ? { node, key, value } : null;
 }

@@ -1,4 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "../document.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
@@ -28,7 +28,7 @@ export interface GroupItemsArgs {
 /** Wraps items in a new container, inside their innermost common ancestor. */
 export const groupItems: Command<GroupItemsArgs> = (design, { ids, container, kinds }) => {
   const boxes = itemBoxesOf(design, kinds.isContainer);
-  const itemBoxes = ids.flatMap((id) => boxes.get(id) ?? []);
+  const itemBoxes = lookUpAll(boxes, ids);
   if (itemBoxes.length === 0) {
     const message = "There is nothing to group.";
     return reject({ code: "not-allowed", path: ["nodes"], message, expected: "at least one component or note" });

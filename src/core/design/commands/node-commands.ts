@@ -1,4 +1,4 @@
-import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, nonEmpty } from "#src/core/util/collections.ts";
 import type { Command, DesignNode, Settings } from "../document.ts";
 import { checkKind } from "../file/check-references.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
@@ -63,7 +63,7 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
  */
 function compatibleSettings(kind: string, settings: Settings, kinds: KindDirectory): Settings {
   let accepted = settings;
-  while (Object.keys(accepted).length > 0) {
+  while (hasKeys(accepted)) {
     const invalidKeys = new Set(kinds.checkSettings(kind, accepted).map((error) => error.path[0]));
     const remaining = Object.entries(accepted).filter(([key]) => !invalidKeys.has(key));
     if (remaining.length === Object.keys(accepted).length) return invalidKeys.size === 0 ? accepted : {};

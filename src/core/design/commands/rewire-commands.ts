@@ -8,7 +8,7 @@ import { ValidationErrorList } from "../file/validation-error.ts";
 import { offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { confirmGuesses, isGuessed } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { absolutePosition, callsFrom } from "../queries.ts";
+import { absolutePosition, callsFrom, isCacheCondition } from "../queries.ts";
 import { adjustEdgeRanges } from "../ranges.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from "../route.ts";
 import { applyIfValid, omit, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
@@ -91,7 +91,7 @@ export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindD
 function findDroppedSettings(design: Design, { id, target, settings = {} }: DesignEdge): ReadonlySet<string> {
   const siblings = callsFrom(design, target).filter((edge) => edge.id !== id);
   const { condition, of } = settings;
-  const dependsOnCache = condition === "hit" || condition === "miss" || of !== undefined;
+  const dependsOnCache = isCacheCondition(condition) || of !== undefined;
   const callsCache = siblings.some((edge) => edge.target === of);
   const names: string[] = [];
   if ("targetGroup" in settings) names.push("targetGroup");

@@ -1,4 +1,4 @@
-import { isPlainRecord } from "../json-value.ts";
+import { isPlainRecord, ownField } from "../json-value.ts";
 import { checkId, type IdLookup } from "./check-id.ts";
 import type { RawRecord, ValidationErrorList } from "./validation-error.ts";
 
@@ -8,7 +8,7 @@ export function checkAnnotation(
   annotations: IdLookup,
   errors: ValidationErrorList,
 ): void {
-  const field = (key: string): unknown => (Object.hasOwn(fields, key) ? fields[key] : undefined);
+  const field = (key: string): unknown => ownField(fields, key);
   const [id, pinnedTo, ends] = [field("id"), field("pinnedTo"), field("ends")];
   if (typeof pinnedTo === "string") {
     checkId(pinnedTo, [...path, "pinnedTo"], nodes, "node", errors);

@@ -1,4 +1,4 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Box } from "./box.ts";
@@ -45,11 +45,11 @@ interface Band extends Span {
 export function indexBoxSides(boxes: Iterable<Box>, axis: Axis): BoxSides {
   const across: Axis = axis === "x" ? "y" : "x";
   const bands = groupIntoBands(boxes, axis, across);
-  const byLow = [...bands].sort((first, second) => first.low - second.low);
-  const byHigh = [...bands].sort((first, second) => first.high - second.high);
+  const byLow = [...bands].sort(ascending(({ low }) => low));
+  const byHigh = [...bands].sort(ascending(({ high }) => high));
   const lows = Float64Array.from(byLow, ({ low }) => low);
   const highs = Float64Array.from(byHigh, ({ high }) => high);
-  const longest = bands.reduce((upper, { low, high }) => Math.max(upper, high - low), 0);
+  const longest = maxOf(bands, ({ low, high }) => high - low, 0);
 
   return {
     freeSpanAround(at, { low, high }, span, margin) {

@@ -61,6 +61,10 @@ export function offsetBetween(from: Position, to: Position): Position {
   return { x: to.x - from.x, y: to.y - from.y };
 }
 
+export function bottomRightOf({ x, y, width, height }: Box): Position {
+  return { x: x + width, y: y + height };
+}
+
 export function roundPoint({ x, y }: Position): Position {
   return { x: Math.round(x), y: Math.round(y) };
 }
@@ -70,7 +74,7 @@ export function areaOf({ width, height }: Size): number {
 }
 
 export function containsBox(outer: Box, inner: Box): boolean {
-  return containsPoint(outer, inner) && containsPoint(outer, { x: inner.x + inner.width, y: inner.y + inner.height });
+  return containsPoint(outer, inner) && containsPoint(outer, bottomRightOf(inner));
 }
 
 /** Returns the top-left corner of a box that has the given center. */

@@ -1,4 +1,4 @@
-import { appendTo, groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
 import { clearOverlaps } from "./clear-overlaps.ts";
 import {
@@ -110,7 +110,7 @@ function assignLanes(bundle: readonly MovableSegment[], axis: Axis): void {
   const widest = furthest.at(-1) ?? 0;
   if (widest === 0) return;
   const min = maxOf(ordered, (segment) => segment.min);
-  const max = Math.min(...ordered.map((segment) => segment.max));
+  const max = minOf(ordered, (segment) => segment.max);
   const width = Math.max(3, Math.min(laneWidth, (max - min) / widest));
   const mean = sumBy(ordered, ({ at }) => at) / ordered.length;
   const half = (widest * width) / 2;

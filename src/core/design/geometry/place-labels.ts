@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { ascending, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { boxAround, boxBetween, expandBox, manhattanDistance, segmentsAlong } from "./box.ts";
@@ -177,7 +177,7 @@ function candidatesOnEdge<Shape extends LabelSize>(
       }
     }
   }
-  return found.sort((first, second) => first.cost - second.cost);
+  return found.sort(ascending(({ cost }) => cost));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { routeLength, segmentsAlong } from "./box.ts";
@@ -36,7 +36,7 @@ interface RoutingView {
 export function trunkDistance(port: Position, side: Side, ends: readonly Position[], { sides }: Obstacles): number {
   const [axis, along] = side === "left" || side === "right" ? (["x", "y"] as const) : (["y", "x"] as const);
   const direction = side === "right" || side === "bottom" ? 1 : -1;
-  const gap = Math.min(...ends.map((end) => direction * (end[axis] - port[axis])));
+  const gap = minOf(ends, (end) => direction * (end[axis] - port[axis]));
   if (gap <= 2 * stub) return gap > 0 ? gap / 2 : stub;
   const positions = [port, ...ends].map((point) => point[along]);
   const free = sides[axis].freeSpanAround(

@@ -1,4 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { ascending, definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
@@ -49,7 +49,7 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
     else if (node.collapsed === true) nodeBoxes.set(node.id, { ...at, ...collapsedSize });
     else containers.push({ id: node.id, box: { ...at, ...(node.size ?? emptyContainerSize) }, depth });
   }
-  containers.sort((first, second) => first.depth - second.depth);
+  containers.sort(ascending(({ depth }) => depth));
   const boxedAnnotations = new Map<string, SceneAnnotation>();
   for (const annotation of placed.annotations.values()) {
     const at = absolutePosition(placed, annotation.id);

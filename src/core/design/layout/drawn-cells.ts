@@ -59,7 +59,7 @@ function snap(drawn: readonly DrawnCard[], axis: Axis, length: "width" | "height
   const lengths = drawn.map(({ box }) => box[length]).sort((one, other) => one - other);
   const tolerance = (lengths[lengths.length >> 1] ?? 0) / 2;
   let [track, start] = [-1, Number.NEGATIVE_INFINITY];
-  for (const next of drawn.toSorted((one, other) => one[axis] - other[axis])) {
+  for (const next of drawn.toSorted(ascending((cell) => cell[axis]))) {
     if (next[axis] - start > tolerance) [track, start] = [track + 1, next[axis]];
     next.card.low[axis] = track;
   }

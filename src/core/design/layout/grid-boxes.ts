@@ -1,4 +1,4 @@
-import { unique } from "#src/core/util/collections.ts";
+import { maxOf, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
@@ -139,7 +139,7 @@ function spansOn(
   const { cell, padding } = axes[axis];
   // How far each item extends beyond its cells: first its border, and then its notes too.
   const [borders, margins] = [new Map<GridItem, Margin>(), new Map<GridItem, Margin>()];
-  const trackCount = items.reduce((count, { high }) => Math.max(count, high[axis] + 1), 0);
+  const trackCount = maxOf(items, ({ high }) => high[axis] + 1, 0);
   const tracks = Array.from({ length: trackCount }, () => ({ before: 0, after: 0, start: 0 }));
   for (const item of items.toReversed()) {
     const { node, low, high, children } = item;

@@ -1,4 +1,4 @@
-import { groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { assignLayers } from "./assign-layers.ts";
 import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf, leafOf } from "./grid-graph.ts";
 
@@ -51,7 +51,7 @@ function placeLevel(
   let x = 0;
 
   function closeBand(): void {
-    const top = Math.min(...[...band].map(({ low }) => low.y));
+    const top = minOf([...band], ({ low }) => low.y);
     const shift = total.y - top;
     for (const item of band) {
       item.low.y += shift;
@@ -75,7 +75,7 @@ function placeLevel(
     const waiting = layer
       .filter((item) => !leaves.has(item))
       .map((item) => ({ item, row: idealRow(item) }))
-      .sort((one, other) => one.row - other.row);
+      .sort(ascending(({ row }) => row));
     for (const column of splitByHeight(waiting, ({ item }) => sizeOf(item).y, maxRows)) {
       let [freeRow, excess] = [Number.NEGATIVE_INFINITY, 0];
       for (const { item, row } of column) {

@@ -7,7 +7,7 @@ import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { kindOfNode } from "#src/core/design/queries.ts";
+import { isCacheCondition, kindOfNode } from "#src/core/design/queries.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -46,7 +46,7 @@ export function listCalls(
   const remaining = cacheIds(changed);
   const removed = cacheIds(before).filter((id) => !remaining.includes(id));
   const lostCache = ({ condition, of }: RouteCall): boolean =>
-    (condition === "hit" || condition === "miss") &&
+    isCacheCondition(condition) &&
     (of === undefined ? removed.length > 0 && remaining.length === 0 : removed.includes(of));
   let group = 0;
   const calls = changed.map((original, index) => {

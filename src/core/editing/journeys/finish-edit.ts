@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { omit, put, withField } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
@@ -28,13 +29,12 @@ export function finishEdit(before: Design, edited: Design): Design {
 
 /** Clears the hit and miss conditions whose cache is gone, so that they neither fail nor move to an unrelated cache. */
 function withoutLostConditions(before: Design, after: Design): Design {
-  const isOnCache = (condition: unknown): boolean => condition === "hit" || condition === "miss";
   const cacheOf = (design: Design, id: string): string | null | undefined =>
     resolveWithoutRoutes(design, catalog)?.resolved.edges.find(({ edge }) => edge.id === id)?.of;
   let { edges } = after;
   for (const edge of after.edges.values()) {
     const { condition, ...settings } = edge.settings ?? {};
-    if (!isOnCache(condition) || edge.guessed?.["condition"] !== undefined) continue;
+    if (!isCacheCondition(condition) || edge.guessed?.["condition"] !== undefined) continue;
     const [old, current] = [cacheOf(before, edge.id), cacheOf(after, edge.id)];
     if (old == null || current === undefined) continue;
     if (current === null || (!("of" in settings) && !after.nodes.has(old) && before.nodes.has(current)))
@@ -46,6 +46,8 @@ function withoutLostConditions(before: Design, after: Design): Design {
         ({ edge, source, cache }) =>
           source.kind.role === "cache" || (cache !== null && calls.some((call) => call.edge === edge.id)),
       );
-    return calls.map((call) => (isOnCache(call.condition) && !hasCache() ? omit(omit(call, "of"), "condition") : call));
+    return calls.map((call) =>
+      isCacheCondition(call.condition) && !hasCache() ? omit(omit(call, "of"), "condition") : call,
+    );
   });
 }

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf, resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { traceVisits } from "#src/core/compile/resolve/resolve-routes.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { type RouteCall, withListedCalls } from "#src/core/design/route.ts";
@@ -19,7 +20,7 @@ export function keepConditions(
   if (graph === undefined || journey === undefined) return reorder(calls);
   const dependentsIn = (list: Calls): readonly ResolvedEdge[] => {
     const visits = traceVisits(graph, withListedCalls(journey, callerId, list));
-    const { calls: made = [], operations = [] } = visits.get(graph.nodeById.get(callerId)?.index ?? -1) ?? {};
+    const { calls: made = [], operations = [] } = visits.get(nodeIndexOf(graph, callerId)) ?? {};
     const isRead = ({ operation }: ResolvedEdge): boolean =>
       operation === null ? operations.includes("read") : operation === "read";
     return made.filter(

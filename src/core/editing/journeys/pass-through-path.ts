@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { guessServiceName } from "#src/core/inference/rules/target-groups.ts";
@@ -12,7 +13,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 /** Returns the connections that a route can list for a caller: all but replication, fallbacks, and display-only ones. */
 export function routableEdges(design: Design, callerId: string): readonly ResolvedEdge[] {
   const resolved = resolveWithoutRoutes(design, catalog)?.resolved;
-  return resolved?.outgoing[resolved.nodeById.get(callerId)?.index ?? -1]?.filter(isListable) ?? [];
+  return resolved?.outgoing[nodeIndexOf(resolved, callerId)]?.filter(isListable) ?? [];
 }
 
 const proxyKinds: ReadonlySet<string> = new Set(["cdn", "reverse-proxy", "forward-proxy", "client-side-cache"]);

@@ -6,6 +6,7 @@ import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
 import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
@@ -98,7 +99,7 @@ export const applyConnectionEdit: Command<ConnectionEdit> = (design, { action, j
 /** Returns a call with its connection's count, operation, and cache condition. */
 function callOver(design: Design, resolved: ResolvedEdge, readsCache: boolean): RouteCall {
   const { edge, calls, condition, conditionInferred, of } = resolved;
-  const isConditional = readsCache && !conditionInferred && (condition === "hit" || condition === "miss");
+  const isConditional = readsCache && !conditionInferred && isCacheCondition(condition);
   const call = {
     edge: edge.id,
     ...(typeof calls === "number" && calls > 0 && calls !== 1 && { calls }),

@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /**
  * A group of `keys` almost equally popular keys, each requested with `probability`. Classes are sorted by decreasing
  * popularity, and their `keys · probability` values sum to 1.
@@ -24,7 +26,7 @@ export function zipfPopularity(keyCount: number, skew: number): readonly Popular
   const single = Math.min(keyCount, exactRanks);
   for (let rank = 1; rank <= single; rank++) weighted.push({ keys: 1, weight: rank ** -skew });
   for (let first = single + 1; first <= keyCount; ) {
-    const last = Math.min(keyCount, Math.max(first, Math.floor(first * classRatio)));
+    const last = clamp(Math.floor(first * classRatio), first, keyCount);
     // Approximate the total popularity of ranks a to b by the integral from a − ½ to b + ½ (midpoint rule), with
     // relative error O(1/a²).
     weighted.push({ keys: last - first + 1, weight: integralOfPower(first - 0.5, last + 0.5, skew) });

@@ -84,3 +84,15 @@ export function callsOf(step: Program): readonly { readonly call: number; readon
   }
   return none;
 }
+
+export function firstSyncCallOf(program: Program): number | undefined {
+  let first: number | undefined;
+  forEachStep(program, (step) => {
+    first ??= callsOf(step).find(({ isSync }) => isSync)?.call;
+  });
+  return first;
+}
+
+export function usesStation(step: Program): step is Extract<Program, { op: "work" | "hold" }> {
+  return step.op === "work" || step.op === "hold";
+}

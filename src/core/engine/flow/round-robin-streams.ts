@@ -1,6 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
-import { callsOf, childSteps, forEachStep } from "./program-walk.ts";
+import { callsOf, childSteps, forEachStep, usesStation } from "./program-walk.ts";
 import type { Traffic } from "./traffic-equations.ts";
 
 /** The requests that a round-robin router sends to one resource: every k-th request, not a random sample. */
@@ -78,7 +78,7 @@ function onlyCall(option: Program): number | null {
 
 /** Returns the resource that a request handler uses first, or null if it can start with another kind of step. */
 function firstStation(program: Program): number | null {
-  if (program.op === "work" || program.op === "hold") return program.station;
+  if (usesStation(program)) return program.station;
   if (program.op !== "sequence") return null;
   const [first] = childSteps(program);
   return first === undefined ? null : firstStation(first);

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
@@ -69,11 +70,11 @@ export function solveBatchStation(load: StationLoad, batch: Batching): StationSo
   }, 0);
   const saturated = queueGroups.some((group) => group.solved === null);
   const weighted = (metric: (solved: SolvedBatches) => number): number =>
-    queueGroups.reduce((sum, group) => sum + group.fraction * (group.solved === null ? 1 : metric(group.solved)), 0);
+    sumBy(queueGroups, (group) => group.fraction * (group.solved === null ? 1 : metric(group.solved)));
   const meanWaitMs = saturated ? null : weighted((solved) => solved.meanWaitMs);
   const distributions = saturated ? null : buildDistributions(queueGroups, load.serviceVariability);
   const totalServers = load.servers * load.queues;
-  const busy = queueGroups.reduce((sum, group) => sum + (group.solved?.busyServers ?? group.servers), 0);
+  const busy = sumBy(queueGroups, (group) => group.solved?.busyServers ?? group.servers);
   return {
     offeredUtilization: (arrivalRatePerSecond * serviceTimeMs) / (1000 * totalServers),
     utilization: Math.min(1, busy / totalServers),

@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+
 /**
  * Returns each log partition's fraction of the messages, largest first. With skew s, the k-th partition's fraction is
  * proportional to 1/k^s (Zipf's law).
@@ -6,7 +8,7 @@
  */
 export function partitionFractions(partitions: number, skew: number): readonly number[] {
   const weights = Array.from({ length: partitions }, (_, index) => (index + 1) ** -skew);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const total = sumBy(weights, (weight) => weight);
   return weights.map((weight) => weight / total);
 }
 

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -108,7 +109,7 @@ function unboundedSolution(queue: MmppQueue, [x, y]: Pair, allBusy: Pair, served
   const fastRate = (a + d + Math.sqrt((a - d) ** 2 + 4 * b * c)) / 2;
   const [fastSteps, slowSteps] = [1 / fastRate, fastRate / determinant];
   const slowEstimate = slowSteps > fastSteps ? (meanSteps - waitProbability * fastSteps) / (slowSteps - fastSteps) : 0;
-  const slowProbability = Math.min(waitProbability, Math.max(0, slowEstimate));
+  const slowProbability = clamp(slowEstimate, 0, waitProbability);
   return {
     rejectedFraction: 0,
     waitProbability,

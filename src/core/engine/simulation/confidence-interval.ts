@@ -1,4 +1,4 @@
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { QuantileSketch } from "./kernel/quantile-sketch.ts";
 import type { SketchData } from "./replication-record.ts";
@@ -121,7 +121,7 @@ export class PooledSample {
     const counts = this.samples.map(() => 0);
     let inBucket = this.samples.map(({ below }) => below);
     let remaining = rank;
-    for (let bucket = Math.min(...filled.map(({ firstBucket }) => firstBucket)); ; bucket++) {
+    for (let bucket = minOf(filled, ({ firstBucket }) => firstBucket); ; bucket++) {
       const total = sum(inBucket);
       const share = total > remaining ? remaining / total : 1;
       inBucket.forEach((count, index) => {

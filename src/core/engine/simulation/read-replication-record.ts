@@ -1,4 +1,4 @@
-import { sum } from "#src/core/util/collections.ts";
+import { ascending, sum } from "#src/core/util/collections.ts";
 import type { SimulationPlan } from "./plan.ts";
 import {
   type BreakerRecord,
@@ -173,7 +173,7 @@ function readTraces(tape: TapeReader): readonly RequestTrace[] {
       } satisfies RequestTrace,
     };
   });
-  return [...traces].sort((a, b) => a.order - b.order).map(({ trace }) => trace);
+  return [...traces].sort(ascending(({ order }) => order)).map(({ trace }) => trace);
 }
 
 function readSpans(numbers: Float64Array<ArrayBuffer>): RequestTrace["spans"] {

@@ -1,3 +1,5 @@
+import { minOf } from "#src/core/util/collections.ts";
+
 /** Warm-up detection averages samples in batches of this size to reduce noise (the 5 in MSER-5). */
 const BATCH_SIZE = 5;
 /** With fewer batches of samples than this, warm-up detection is unreliable. */
@@ -52,7 +54,7 @@ export function findWarmUp(observations: ArrayLike<number>): WarmUp {
  * @param replications Series of finite values in time order. Each is truncated to the length of the shortest.
  */
 export function findCommonWarmUp(replications: readonly ArrayLike<number>[]): WarmUp {
-  const length = replications.reduce((shortest, series) => Math.min(shortest, series.length), Number.POSITIVE_INFINITY);
+  const length = minOf(replications, (series) => series.length);
   if (replications.length === 0) return { kind: "too-short", observations: 0 };
   const average = new Float64Array(length);
   for (const series of replications) {

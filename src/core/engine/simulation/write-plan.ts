@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { keyBy, sumBy } from "#src/core/util/collections.ts";
 import { forEachStep } from "../flow/program-walk.ts";
 import type { AnalysisModel, CallSite } from "../model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "../model/min-cycle-time.ts";
@@ -146,7 +146,7 @@ function writeEdge(tape: PlanWriter, { model, behavior }: SimulationPlan, index:
 
 function writeCalls(tape: PlanWriter, { model, flushes = [] }: SimulationPlan, code: Code): void {
   const deadLetters = deadLetterCalls(model);
-  const flushByCall = new Map(flushes.flat().map((flush) => [flush.call, flush]));
+  const flushByCall = keyBy(flushes.flat(), (flush) => flush.call);
   tape.putEach(model.calls, (call, index) => {
     const routine = model.routines[call.routine];
     tape.put(

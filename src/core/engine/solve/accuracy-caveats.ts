@@ -1,3 +1,4 @@
+import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
@@ -311,7 +312,7 @@ export class AccuracyCaveats {
 
 /** Returns the stations that a request handler uses in its top-level steps, excluding branches and calls. */
 function stationsOf(program: Program): readonly number[] {
-  if (program.op === "work" || program.op === "hold") return [program.station];
+  if (usesStation(program)) return [program.station];
   return program.op === "sequence" ? program.steps.flatMap(stationsOf) : [];
 }
 

@@ -1,4 +1,4 @@
-import { forEachStep } from "../flow/program-walk.ts";
+import { forEachStep, usesStation } from "../flow/program-walk.ts";
 import { MAX_CUSTOMERS_PER_USER, solveClosedPool } from "../layered/fixed-users-pool.ts";
 import { type FlowEquivalentServer, MAX_POPULATION, throughputOf } from "../layered/flow-equivalent-server.ts";
 import { PoolNetwork } from "../layered/pool-network.ts";
@@ -122,8 +122,7 @@ function buildUserPool(prepared: PreparedModel, journey: number, users: number):
   for (const routine of syncRoutines) {
     for (const callee of prepared.graph.syncCallees[routine] ?? []) syncRoutines.add(callee);
     forEachStep(model.routines[routine]?.program ?? { op: "sequence", steps: [] }, (step) => {
-      if (step.op === "limit" || ((step.op === "work" || step.op === "hold") && !inside.has(step.station)))
-        isIsolated = false;
+      if (step.op === "limit" || (usesStation(step) && !inside.has(step.station))) isIsolated = false;
     });
   }
   const hasBreaker = model.calls.some(

@@ -4,7 +4,7 @@ import { spend, WorkBudget } from "#src/core/util/work-budget.ts";
 import { findCallLoops, type UnboundedCallLoop } from "../flow/call-loops.ts";
 import { intentionalRejectionRates } from "../flow/intentional-rejections.ts";
 import { staticOutcomes } from "../flow/load-independent-outcomes.ts";
-import { callsOf, childSteps, forEachStep } from "../flow/program-walk.ts";
+import { callsOf, childSteps, forEachStep, usesStation } from "../flow/program-walk.ts";
 import { consumerOf, overrunOf } from "../flow/redelivery.ts";
 import { roundRobinStreams } from "../flow/round-robin-streams.ts";
 import { buildRoutineGraph, type RoutineGraph } from "../flow/routine-graph.ts";
@@ -94,7 +94,7 @@ function collectStationUsage(model: AnalysisModel): readonly StationUsage[] {
   const seen = new Set<Program>();
   model.routines.forEach((routine, index) => {
     forEachStep(routine.program, (step) => {
-      if ((step.op !== "work" && step.op !== "hold") || seen.has(step)) return;
+      if (!usesStation(step) || seen.has(step)) return;
       seen.add(step);
       if (model.stations[step.station] === undefined) throw new Error(`Station ${step.station} is not in the model`);
       if (step.op === "work") works[step.station]?.push(step);
@@ -143,7 +143,7 @@ function buildSolveSteps(
   const needs: Set<number>[] = [...model.routines, ...model.stations].map(() => new Set<number>());
   const collect = (program: Program, into: readonly Set<number>[]): void => {
     let inside = into;
-    if (program.op === "work" || program.op === "hold") {
+    if (usesStation(program)) {
       for (const set of into) set.add(first + program.station);
       const station = needs[first + program.station];
       if (program.op === "hold" && station !== undefined) inside = [...into, station];

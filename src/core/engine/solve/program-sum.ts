@@ -1,3 +1,4 @@
+import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -85,7 +86,6 @@ export function visitCounter(
   station: number,
   isWorstCase: boolean,
 ): (program: Program) => number {
-  const step = (program: Program): number =>
-    Number((program.op === "work" || program.op === "hold") && program.station === station);
+  const step = (program: Program): number => Number(usesStation(program) && program.station === station);
   return programSum(model, { step, networkMs: 0, join: sum, isWorstCase });
 }

@@ -1,3 +1,4 @@
+import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { Program } from "../model/analysis-model.ts";
 import { ArrivalSearch } from "./convergence/arrival-search.ts";
@@ -69,5 +70,5 @@ function withArrivals(traffic: Traffic, arrivals: Float64Array): Traffic {
 }
 
 function isVisit(step: Program): step is Program & { readonly op: "work" | "hold" } {
-  return step.op === "work" || step.op === "hold";
+  return usesStation(step);
 }

@@ -1,4 +1,5 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { roleOf } from "../sketch.ts";
 import { baseName, hasAny, stemsOf, type Tokens, tokenize } from "../tokens.ts";
@@ -57,7 +58,7 @@ export function compareNames(
   first: Pick<DesignNode, "id" | "name">,
   second: Pick<DesignNode, "id" | "name">,
 ): "same" | "similar" | "different" {
-  const [one, other] = [stemsOf(first.name ?? first.id), stemsOf(second.name ?? second.id)];
+  const [one, other] = [stemsOf(recordName(first)), stemsOf(recordName(second))];
   if ([...one].join() === [...other].join()) return "same";
   return hasAny(one, other) ? "similar" : "different";
 }

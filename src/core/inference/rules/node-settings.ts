@@ -3,6 +3,7 @@ import { servedModelOf } from "#src/core/component-api/models/model-server.ts";
 import { replicaSetting } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
@@ -84,7 +85,7 @@ function withGuesses(
   if ((hasReplica || settings["replicasPerShard"]) && promotesAutomatically(kind, settings))
     fill({ manualPromotionMinutes: 0 }, "failover");
   const { settings: _, ...bare } = record;
-  const result = { ...bare, kind, ...(Object.keys(settings).length > 0 && { settings }), guessed };
+  const result = { ...bare, kind, ...(hasKeys(settings) && { settings }), guessed };
   return sameJson(result, record) ? record : result;
 }
 

@@ -4,6 +4,7 @@ import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { presetForNode } from "../names/preset-for-name.ts";
 import {
   depthsFrom,
@@ -56,7 +57,7 @@ export function guessFromName(node: DesignNode): Settings {
   const predatesProducts =
     "productId" in named &&
     !("productId" in (node.settings ?? {})) &&
-    (Object.keys(earlier).length > 0 || node.calibrated !== undefined);
+    (hasKeys(earlier) || node.calibrated !== undefined);
   // The user set or calibrated this capacity without a product, which would change its workers and write cost.
   if (predatesProducts && hasConfiguredCapacity(configured)) return earlier;
   // A product's write cost is relative to its own reads, not to a capacity that the user entered. Calibration fits both.

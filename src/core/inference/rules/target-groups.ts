@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import {
   depthsFrom,
@@ -189,6 +189,6 @@ export function guessServiceName(design: Design, id: string): string {
   const locations = ancestorsOf(design, id).filter((parent) =>
     ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
   );
-  const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
+  const location = tokenize(nodeNames(design, locations).join(" "));
   return serviceName(tokenize(nodeName(design, id)), location);
 }

@@ -6,6 +6,7 @@ import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { autoSizeRule, isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -49,7 +50,7 @@ export function settingAssumptions(
     .filter(({ name }) => names.includes(name))
     .map((field) => {
       const isDefault = node.settings === undefined || !Object.hasOwn(node.settings, field.name);
-      const setting = `${node.name ?? node.id}: ${field.title.toLowerCase()}`;
+      const setting = `${recordName(node)}: ${field.title.toLowerCase()}`;
       if (field.name === "instances" && isAutoSized(node, kind))
         return { setting, value: "auto", source: autoSizeSource, isDefault: true };
       if (isFromPercentiles(node.settings, field.name)) {

@@ -8,6 +8,7 @@ import { connectionName, nodeName } from "#src/core/design/names.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostFactor, CostLine } from "#src/core/results/cost-report.ts";
+import { descending, keyBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatCount,
@@ -127,7 +128,7 @@ export const componentCostMetric = elementCostMetric((line, id) => line.of === "
 /** Returns a component's cost, including the replicas that its settings add. Null if no cost is known. */
 export function componentCost({ nodes }: AnalysisReport, id: string): number | null {
   const costs = nodes.flatMap((node) => (isPartOf(node, id) ? (node.monthlyCost ?? []) : []));
-  return costs.length === 0 ? null : costs.reduce((sum, cost) => sum + cost, 0);
+  return costs.length === 0 ? null : sumBy(costs, (cost) => cost);
 }
 
 const isPartOf = (item: BilledElement, id: string): boolean => item.id === id || item.id === replicaSetId(id);
@@ -203,7 +204,7 @@ const maxItems = 8;
 function mostExpensiveItems(lines: readonly CostLine[]): readonly CostLine[] {
   return lines
     .filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0)
-    .sort((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0))
+    .sort(descending(({ monthlyCost }) => monthlyCost ?? 0))
     .slice(0, maxItems);
 }
 
@@ -227,7 +228,7 @@ export function priceAssumptions({ prices }: Design, lines: readonly CostLine[])
       isDefault,
     };
   });
-  return [...new Map(rows.map((row) => [`${row.setting} ${row.value}`, row])).values()];
+  return [...keyBy(rows, (row) => `${row.setting} ${row.value}`).values()];
 }
 
 function peakAssumption({ design, report }: ExplanationContext): Assumption {

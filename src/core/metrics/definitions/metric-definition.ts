@@ -1,4 +1,5 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import {
   capitalize,
   type FormatOptions,
@@ -149,12 +150,8 @@ export const exact = (model: string, source: string): Accuracy => ({
   typicalErrorPercent: null,
 });
 
-export const approximate = (model: string, source: string, typicalErrorPercent: number | null = null): Accuracy => ({
-  kind: "approximation",
-  model,
-  source,
-  typicalErrorPercent,
-});
+export const approximate = (model: string, source: string, typicalErrorPercent: number | null = null): Accuracy =>
+  approximation(model, source, typicalErrorPercent);
 
 export const byDefinition = exact("Definition", "Design settings");
 export const trafficEquations = exact("Traffic equations", "Jackson 1957; Lazowska et al. 1984, ch. 3");

@@ -1,7 +1,7 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
-import { ascending, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, keyBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { type Placement, placeComponents } from "./place-components.ts";
 import { stepNumbersByNode } from "./sequence-steps.ts";
@@ -51,7 +51,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   );
   const numbers = new Map([...stepNumbersByNode(flow.sequence), [flow.sequence.source, "0"]]);
   // Components that a very long sequence omits continue the count.
-  let lastNumber = Math.max(...[...numbers.values()].map(Number));
+  let lastNumber = maxOf([...numbers.values()], Number);
   const steps = [...placements].map(([nodeId, placement]): JourneyStep => {
     const { visits = null, addedMs = null, ownMs = 0 } = latencies.get(nodeId) ?? {};
     const label = numbers.get(nodeId) ?? String(++lastNumber);
@@ -72,7 +72,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
       (slowest, step) => ((step.addedMs ?? 0) > (slowest?.addedMs ?? 0) ? step : slowest),
       null,
     ),
-    stepByNode: new Map(steps.map((step) => [step.nodeId, step])),
+    stepByNode: keyBy(steps, (step) => step.nodeId),
     nodeIds: new Set(flow.nodes.map(ownerId)),
     edgeIds: new Set(flow.edges),
   };
@@ -83,7 +83,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
 /** Adds a database's replicas to the database, because they share a card. Sorts the steps by position. */
 function mergeReplicas(steps: readonly FlowStepReport[]): readonly FlowStepReport[] {
   const byNode = new Map<string, FlowStepReport>();
-  for (const step of [...steps].sort((first, second) => first.position - second.position)) {
+  for (const step of [...steps].sort(ascending(({ position }) => position))) {
     const node = ownerId(step.node);
     const { position = step.position, latency: before = null } = byNode.get(node) ?? {};
     const latency =

@@ -4,6 +4,7 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { defaultEventBudget, defaultSimulatedSeconds, secondsAfterChange } from "./run-defaults.ts";
 import { type DesignRunOptions, planDesignRun } from "./simulate-design.ts";
@@ -30,7 +31,7 @@ export function defaultRunSeconds(
   const planned = planDesignRun(design, catalog, { ...options, seconds: defaultSimulatedSeconds, tracedRequests: 0 });
   if (!planned.ok) return planned;
   const { plan } = planned.value;
-  const lastChangeMs = plan.timeline.reduce((last, { startMs, endMs }) => Math.max(last, endMs ?? startMs), 0);
+  const lastChangeMs = maxOf(plan.timeline, ({ startMs, endMs }) => endMs ?? startMs, 0);
   if (isTransient(plan)) return succeed(secondsAfterChange + Math.ceil(lastChangeMs / 1000));
   const pilot = new InteractiveRun(plan);
   pilot.advance(Number.POSITIVE_INFINITY, PILOT_EVENTS);

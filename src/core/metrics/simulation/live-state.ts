@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
-import { appendTo, descending, sameMembers } from "#src/core/util/collections.ts";
+import { appendTo, descending, lookUpAll, sameMembers } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { firstInteger } from "#src/core/util/numbers.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
@@ -203,8 +203,5 @@ function findCallers(targets: readonly string[], edges: Design["edges"]): Readon
   for (const { source, target, drawnOnly } of edges.values()) {
     if (drawnOnly !== true) appendTo(sourcesByTarget, target, source);
   }
-  return reachableFrom(
-    targets.flatMap((id) => sourcesByTarget.get(id) ?? []),
-    (id) => sourcesByTarget.get(id),
-  );
+  return reachableFrom(lookUpAll(sourcesByTarget, targets), (id) => sourcesByTarget.get(id));
 }

@@ -1,4 +1,5 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 
 export interface PlaybackSchedule {
   /** The effects, each with a start time. */
@@ -27,7 +28,7 @@ export function schedulePlayback(
   const affordableSeconds = (10 * realTimeArrivalsPerSecond) / arrivalsPerSecond;
   const healthySeconds = healthyPeriodsSeconds.find((seconds) => seconds <= affordableSeconds) ?? 1;
   const timed = effects.map((effect) => ({ ...effect, atMs: effect.atMs ?? healthySeconds * 1000 }));
-  const lastChangeMs = Math.max(0, ...timed.map(({ atMs, forMs = 0 }) => atMs + forMs));
+  const lastChangeMs = maxOf(timed, ({ atMs, forMs = 0 }) => atMs + forMs, 0);
   const shownRecoveryMs = healthySeconds === 10 && recoveryMs <= Math.max(maxRecoveryMs, lastChangeMs) ? recoveryMs : 0;
   const periods = Math.max(
     6,

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { positionDot, type RequestDot, type Routes } from "./request-dot-position.ts";
 import { type AnimationLeg, animationLengthMs, buildAnimationLegs, type EdgeBetween } from "./trace-animation.ts";
 
@@ -21,7 +22,7 @@ export class RequestAnimator {
   readonly #edgeBetween: EdgeBetween;
 
   constructor(traces: readonly SimulatedTrace[], edgeBetween: EdgeBetween) {
-    this.#traces = [...traces].sort((a, b) => a.arrivedMs - b.arrivedMs);
+    this.#traces = [...traces].sort(ascending(({ arrivedMs }) => arrivedMs));
     this.#edgeBetween = edgeBetween;
   }
 

@@ -1,4 +1,5 @@
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { type NetworkTime, visitNetworkTimes } from "./visit-network-times.ts";
 
 /** One leg of a request's animation, along an edge or at a node. Times are simulated ms since the request arrived. */
@@ -52,7 +53,7 @@ class LegScheduler {
     const children: number[][] = spans.map(() => []);
     for (const [index, { parent }] of spans.entries()) children[parent]?.push(index);
     this.#children = children;
-    this.#endMs = endedMs ?? spans.reduce((last, { startMs, endMs }) => Math.max(last, endMs ?? startMs), arrivedMs);
+    this.#endMs = endedMs ?? maxOf(spans, ({ startMs, endMs }) => endMs ?? startMs, arrivedMs);
     this.#minLegMs = { edge: minWallClockMs.edge * speed, node: minWallClockMs.node * speed };
   }
 
@@ -83,10 +84,7 @@ class LegScheduler {
   #layOutAttempt(index: number, span: SimulatedSpan, from: number): number {
     const childIndexes = this.#children[index] ?? [];
     const first = this.#spans[childIndexes[0] ?? -1];
-    const last = childIndexes.reduce(
-      (latest, child) => Math.max(latest, this.#endOf(this.#spans[child] ?? span)),
-      span.startMs,
-    );
+    const last = maxOf(childIndexes, (child) => this.#endOf(this.#spans[child] ?? span), span.startMs);
     const end = this.#endOf(span);
     const arrivalTime = from + Math.max((first?.startMs ?? end) - span.startMs, this.#minLegMs.edge);
     const { edge, failed } = span;
@@ -158,5 +156,5 @@ class LegScheduler {
 
 /** Returns the end time of the last leg, in simulated ms since the request arrived. */
 export function animationLengthMs(legs: readonly AnimationLeg[]): number {
-  return legs.reduce((longest, { until }) => Math.max(longest, until), 0);
+  return maxOf(legs, ({ until }) => until, 0);
 }

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/results/outage-report.ts";
-import { descending, minBy } from "#src/core/util/collections.ts";
+import { descending, findById, minBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";
 
 /** The caveat that accompanies a design's overall availability. */
@@ -34,13 +34,7 @@ export function formatLoadCaveat(design: Design, { journeys }: AnalysisReport): 
 
 /** Names a failed component and how many of its units must fail: "api, all 3". */
 function describeFailedNode(design: Design, nodes: readonly NodeReport[], id: string): string {
-  const {
-    units = 1,
-    unitsNeeded = 1,
-    partitions = 1,
-    failsOver = false,
-    availabilityFrom,
-  } = nodes.find((node) => node.id === id) ?? {};
+  const { units = 1, unitsNeeded = 1, partitions = 1, failsOver = false, availabilityFrom } = findById(nodes, id) ?? {};
   const name = nodeName(design, id);
   const failed = units - unitsNeeded + 1;
   if (partitions > 1) return `${name}, any one partition`;

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
@@ -26,7 +27,7 @@ function verbOf(design: Design, { caller, target, mode, operation }: SequenceCal
   if (mode === "replication" || (from === "store" && to === "replica" && !isRead)) return "Replicate";
   if (to === "broker") return "Publish";
   if (from === "broker") return "Deliver";
-  if (to === "store" || to === "replica") return isRead ? "Read" : "Write";
+  if (isStoreRole(to)) return isRead ? "Read" : "Write";
   const verb = verbsByKind.get(design.nodes.get(target)?.kind ?? "");
   if (verb !== undefined) return verb;
   if (from === "source") return "Request";

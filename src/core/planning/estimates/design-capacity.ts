@@ -2,11 +2,12 @@ import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 
 /** A connection pool for a data store. */
 export interface ConnectionPoolSummary {
@@ -95,7 +96,7 @@ export function summarizeDesignCapacity(
       const target = stores.find(({ node }) => node.id === design.edges.get(id)?.target);
       if (connections === null || target?.serving == null) return [];
       const { concurrency, instances } = target.serving;
-      const storeName = target.node.name ?? target.node.id;
+      const storeName = recordName(target.node);
       return [{ edge: id, storeName, size: connections.size, cores: concurrency, instances }];
     }),
     slos: report?.verdict.slos ?? [],
@@ -110,5 +111,5 @@ function bytesOf(value: unknown): number {
 }
 
 function maxDuration(times: readonly (number | null)[]): number | null {
-  return times.length === 0 ? null : Math.max(...times.map((ms) => ms ?? Number.POSITIVE_INFINITY));
+  return times.length === 0 ? null : maxOf(times, (ms) => ms ?? Number.POSITIVE_INFINITY);
 }

@@ -2,6 +2,7 @@ import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements, type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 
 /** A formula term: its label, and the text that replaces the label when values are substituted. */
@@ -22,7 +23,7 @@ function amount(label: string, text: string, value: number, isDefault: boolean):
   return { label, text, value, isDefault, inputs: [{ meaning: label, text, isUsual: isDefault }] };
 }
 
-const fields = new Map(requirementFields.map((field) => [field.name, field]));
+const fields = keyBy(requirementFields, (field) => field.name);
 
 /** Creates a term for a requirement, with the label and unit of its form field. */
 export function requirementTerm(name: RequirementField["name"], value: number, isDefault = false): Amount {

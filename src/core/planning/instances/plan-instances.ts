@@ -8,7 +8,7 @@ import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { classifyNodesForPlanning, type ScalableNode } from "#src/core/remedies/scalable-nodes.ts";
 import type { Trial } from "#src/core/remedies/usages.ts";
-import { runToEnd, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, runToEnd, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
@@ -101,7 +101,7 @@ function highestUtilizationOf(trial: Trial, id: string): number {
   if (nodeById.has(replicaSetId(ownerId(id))))
     return trial.loads()[nodeById.get(id)?.index ?? -1]?.demandUtilization ?? 0;
   const usages = [...trial.usages().values()].filter(({ node }) => node === id);
-  return Math.max(0, ...usages.map(({ utilization }) => utilization));
+  return maxOf(usages, ({ utilization }) => utilization, 0);
 }
 
 function explainStuck({ id, maxInstances, fleet }: ScalableNode, planned: Variant): string {

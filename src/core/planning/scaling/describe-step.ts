@@ -1,6 +1,6 @@
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { costQualifier, formatCostChange, formatPlannedCost } from "#src/core/metrics/cost-text.ts";
 import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
@@ -238,7 +238,7 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       if (bottleneck.actual === 0)
         return `${journeyName(design, bottleneck.journey)} misses its ${target} availability SLO because a component on its path is saturated or failing.`;
       const miss = actual === target ? "falls just below" : `is ${actual}, below`;
-      const causes = joinWithAnd((bottleneck.causes ?? []).map((id) => nodeName(design, id)));
+      const causes = joinWithAnd(nodeNames(design, bottleneck.causes ?? []));
       return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.${causes && ` The most downtime comes from ${causes}.`}`;
     }
     case "retry-storm":

@@ -6,7 +6,7 @@ import { canAddInstances } from "#src/core/remedies/add-instances.ts";
 import type { Need, Remedy } from "#src/core/remedies/remedy.ts";
 import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { resourceKey, type Trial, type Usage } from "#src/core/remedies/usages.ts";
-import { addTo, descending, sumBy } from "#src/core/util/collections.ts";
+import { addTo, descending, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { computeLatencyContributors } from "./latency-breakdown.ts";
 import { findSloMisses, type SloMiss, sloKey, sloShortfall } from "./slo-misses.ts";
@@ -195,6 +195,6 @@ function mostQueued(trial: Trial, misses: readonly SloMiss[], exhausted: Readonl
     const cost = usage.resource === "capacity" ? sumBy(own, ({ monthlyCost }) => monthlyCost ?? 0) : 0;
     return { usage, value: wait / (cost + 0.05 * (monthlyTotal ?? 0) + 1) };
   });
-  const best = Math.max(...candidates.map(({ value }) => value));
+  const best = maxOf(candidates, ({ value }) => value);
   return candidates.flatMap(({ usage, value }) => (value >= best / 2 ? usage : []));
 }

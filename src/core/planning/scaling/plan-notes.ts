@@ -1,12 +1,12 @@
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { maxInstancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { maxInstancesOf } from "#src/core/remedies/connection-limits.ts";
 import { isDatabase, isSelfManaged, isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { currentMachineSize } from "#src/core/remedies/machine-size.ts";
 import { hasSetCapacity } from "#src/core/remedies/raise-limits.ts";

@@ -13,7 +13,7 @@ import { isGradual } from "#src/core/remedies/remedy.ts";
 import { firstRemedy } from "#src/core/remedies/remedy-catalog.ts";
 import { isWrite, RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { createTrial, type Trial } from "#src/core/remedies/usages.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { hasKeys, indexById } from "#src/core/util/collections.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import type { Sizer } from "./fit-load.ts";
 
@@ -80,7 +80,7 @@ export function withChosenSizes(design: Design, today: Trial, trial: Trial): Des
       ...(hasOutgrown && { cpusPerInstance: Number(settings["cpusPerInstance"]) }),
       ...(Number(instances) > 2 && { minInstances: Number(instances) }),
     };
-    if (Object.keys(changes).length > 0) sized = updateNode(sized, node.id, changes);
+    if (hasKeys(changes)) sized = updateNode(sized, node.id, changes);
   }
   return sized;
 }

@@ -5,6 +5,7 @@ import { isElastic, isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { currentMachineSize, isMetered, machineOfSize } from "#src/core/remedies/machine-size.ts";
 import { rateLimitOf } from "#src/core/remedies/raise-limits.ts";
 import type { Trial } from "#src/core/remedies/usages.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { SizeRange, SizeType } from "./scaling-plan.ts";
 
 interface Size extends Pick<SizeRange, "type" | "nouns" | "prerequisite"> {
@@ -56,8 +57,8 @@ function sizesOf({ compiled: { resolved } }: Trial, id: string): readonly Size[]
     ...countOf(node),
     replicas: node.settings["replicasPerShard"],
     partitions: node.settings["partitions"],
-    "pool-size": Math.max(0, ...calls.map(({ connectionPool }) => connectionPool ?? 0)),
-    bandwidth: Math.max(0, ...calls.map(({ bandwidthBytesPerSecond }) => bandwidthBytesPerSecond ?? 0)),
+    "pool-size": maxOf(calls, ({ connectionPool }) => connectionPool ?? 0, 0),
+    bandwidth: maxOf(calls, ({ bandwidthBytesPerSecond }) => bandwidthBytesPerSecond ?? 0, 0),
   };
   const vcpus = currentMachineSize(node);
   return [

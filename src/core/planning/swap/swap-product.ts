@@ -13,6 +13,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { chooseMachine, clearMachineOverrides } from "#src/core/editing/deployment-commands.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { withSameWorkerSpeed } from "#src/core/inference/change-component-type.ts";
@@ -20,7 +21,7 @@ import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { replaceProductInName, supportsDatabase } from "#src/core/inference/product-names.ts";
 import { createSketch } from "#src/core/inference/sketch.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, idsOf, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -82,7 +83,7 @@ export const swapProduct: Command<{ readonly target: string; readonly to: string
     const calls = isProxy || isUnsupported ? callsOf(each.id) : [];
     return calls.length > 0 && calls.every(({ edge }) => copies.has(edge.target));
   };
-  const removed = [...design.nodes.values()].filter(isObsolete).map((each) => each.id);
+  const removed = idsOf([...design.nodes.values()].filter(isObsolete));
   const replaced = [...design.nodes.values()].filter((each) => copies.has(each.id) && !removed.includes(each.id));
   const ownerOf = (end: string): string => {
     if (!removed.includes(end)) return end;
@@ -143,7 +144,7 @@ function replaceNode(
   const carriedRanges = Object.entries(ranges ?? {}).filter(([key]) => key in settings && !(key in defaults));
   const product = productOfPreset(title, kind) ?? title;
   // A name's product decides the logo and the guesses, so it can't stay.
-  const name = replaceProductInName(node.name ?? node.id, product);
+  const name = replaceProductInName(recordName(node), product);
   const next: DesignNode = {
     ...rest,
     kind: type.id,
@@ -177,7 +178,7 @@ function lostTraffic(design: Design, previous: ResolvedEdge, call: ResolvedEdge)
 /** Sets the call counts and conditions that would otherwise be guessed differently for the new product. */
 function withSameTraffic(before: Design, after: Design, swapped: ReadonlySet<string>, isServerless: boolean): Design {
   const inferred = inferTraffic(after);
-  const old = new Map(resolvedEdges(inferTraffic(before)).map((call) => [call.edge.id, call]));
+  const old = keyBy(resolvedEdges(inferTraffic(before)), (call) => call.edge.id);
   const edges = new Map(after.edges);
   for (const call of resolvedEdges(inferred)) {
     const [previous, edge] = [old.get(call.edge.id), edges.get(call.edge.id)];

@@ -13,6 +13,7 @@ import type {
   VisitFacts,
 } from "#src/core/component-api/rules/rule-facts.ts";
 import type { Settings } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import {
   explainFixedInstances,
@@ -21,7 +22,7 @@ import {
   hotShardAdvice,
 } from "#src/core/remedies/scalable-nodes.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, indexById, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 
 /** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
@@ -56,8 +57,8 @@ class LazyDesignFacts implements DesignFacts {
     this.journeys = journeyFacts(analysis, report);
     this.availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
     this.edgeReports = indexById(report.edges);
-    this.replicas = new Map(report.data.replicas.map((replica) => [replica.edge, replica]));
-    this.stores = new Map(report.data.stores.map((store) => [store.node, store]));
+    this.replicas = keyBy(report.data.replicas, (replica) => replica.edge);
+    this.stores = keyBy(report.data.stores, (store) => store.node);
     this.growth = growthFacts(report);
     this.nodes = resolved.nodes.flatMap((node) => {
       const metrics = report.nodes[node.index];
@@ -101,7 +102,7 @@ class LazyNodeFacts implements NodeFacts {
     this.facts = facts;
     this.node = node;
     this.id = node.node.id;
-    this.name = node.node.name ?? node.node.id;
+    this.name = recordName(node.node);
     this.kind = node.kind.id;
     this.role = node.kind.role;
     this.definition = node.node;
@@ -214,7 +215,7 @@ function hasOwnSetting({ settings }: { readonly settings?: object }, setting: st
 
 function growthFacts({ data, cost }: AnalysisReport): LazyDesignFacts["growth"] {
   const { horizonDays, stores, limits } = data.growth;
-  const limitByResource = new Map(limits.map((limit) => [`${limit.resource} ${limit.node}`, limit]));
+  const limitByResource = keyBy(limits, (limit) => `${limit.resource} ${limit.node}`);
   const prices = new Map(
     cost.lines.filter(({ resource }) => resource?.endsWith("-storage") === true).map(({ id, price }) => [id, price]),
   );

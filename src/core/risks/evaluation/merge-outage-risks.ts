@@ -1,5 +1,6 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { outageRules } from "../classify-risk.ts";
 import { outageOf } from "../risk-failure.ts";
 
@@ -8,7 +9,7 @@ import { outageOf } from "../risk-failure.ts";
  * outage, its risk becomes that entry. It keeps its ID and advice, and gets the common title.
  */
 export function mergeOutageRisks(others: readonly Risk[], outages: readonly Risk[]): readonly Risk[] {
-  const unmerged = new Map(outages.map((risk) => [risk.at[0], risk]));
+  const unmerged = keyBy(outages, (risk) => risk.at[0]);
   const merged = others.map((risk): Risk => {
     const general = outageRules.has(risk.rule) ? unmerged.get(risk.at[0]) : undefined;
     if (general === undefined) return risk;

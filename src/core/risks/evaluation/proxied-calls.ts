@@ -1,5 +1,6 @@
 import { isPooler } from "#src/core/component-api/rules/connection-pools.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
@@ -11,7 +12,7 @@ export function skipProxies(call: CallFacts): readonly CallFacts[] {
   if (call.to.role !== "router") return [call];
   const hops = reachableFrom([call], ({ to }) => (to.role === "router" ? to.callees : []));
   const ends = [...hops].filter(({ to }) => to.role !== "router" && to.kind !== "monitoring");
-  if (ends.length === 0 || ends.some(({ to }) => to.role !== "store" && to.role !== "replica")) return [call];
+  if (ends.length === 0 || ends.some(({ to }) => !isStoreRole(to.role))) return [call];
   if (!isPooler(call.to) && new Set(ends.map(({ to }) => to.primary)).size > 1) return [call];
   const total = sumBy(ends, ({ callsPerSecond }) => callsPerSecond);
   return [...new Set(ends.map(({ to }) => to))].map((to) => {

@@ -1,10 +1,12 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { ChangedDesign } from "#src/core/component-api/rules/rule-facts.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { designWithoutNode, restrictToSubgraph } from "#src/core/what-if/remove-node.ts";
 import { affectedByEffects, journeyGroupsOf } from "#src/core/what-if/scenario-analysis.ts";
@@ -37,9 +39,9 @@ function factsOf({ analysis, solution, loads }: Variant): Omit<ChangedDesign, "m
   const { model, resolved, stationOfNode } = analysis.compiled;
   return {
     saturationLoadOf: (id) =>
-      analysis.loadIndependent.saturationLoad[resolved.nodeById.get(id)?.index ?? -1] ?? Number.POSITIVE_INFINITY,
+      analysis.loadIndependent.saturationLoad[nodeIndexOf(resolved, id)] ?? Number.POSITIVE_INFINITY,
     node: (id) => {
-      const index = resolved.nodeById.get(id)?.index ?? -1;
+      const index = nodeIndexOf(resolved, id);
       const station = solution().stations[stationOfNode[index] ?? -1];
       const demand = station && loads()[index];
       return station === undefined || demand === undefined
@@ -76,7 +78,7 @@ function changeOf(analysis: PreparedAnalysis, { effects = [], edit, without }: W
     return { design: restrictToSubgraph(remaining.design, groups.subdesignFor([index])) };
   }
   if (edit === undefined) return { design: affectedByEffects(analysis, effects), effects };
-  const added = new Set<string | undefined>((edit.newNodes ?? []).map(({ id }) => id));
+  const added = new Set<string | undefined>(idsOf(edit.newNodes ?? []));
   const touched = [
     ...effects.map(({ target }) => target),
     ...Object.keys(edit.nodeSettings ?? {}),

@@ -15,7 +15,7 @@ import { allRequestsOf, formatNameList, listNames } from "#src/core/component-ap
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { maxBy, minBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, idsOf, maxBy, minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatDowntimeAgainst } from "#src/core/util/precision.ts";
@@ -71,7 +71,7 @@ export const synchronousChain: StructuralRule = {
 
 /** Returns the components that every request of the journey waits for, including a broker that acknowledges it. */
 function requiredNodes(nodes: readonly NodeFacts[], { id, definition, operation }: JourneyFacts): readonly NodeFacts[] {
-  const source = nodes.find((node) => node.id === definition.source);
+  const source = findById(nodes, definition.source);
   const reached = new Set(source === undefined ? [] : [source]);
   for (const node of reached) {
     for (const call of node.callees) {
@@ -217,7 +217,7 @@ export const noRateLimit: StructuralRule = {
     const spare = report.verdict.overloaded ? 0 : Math.max(0, (report.maxLoad ?? 0) - report.load) * peakRateOf(report);
     return [
       {
-        nodes: unique(entries.map(({ id }) => id)),
+        nodes: unique(idsOf(entries)),
         budgetImpact: fails(floodMinutesPerYear),
         topic: "rate-limits",
         title: "Clients have no rate limit",

@@ -9,7 +9,7 @@ import {
 } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
@@ -115,7 +115,7 @@ function timeoutAndBreakerFix(calls: readonly CallFacts[]): Pick<Finding, "fix">
       settings: { timeoutMs, ...(canExhaustThreads({ ...call, timeoutMs }) && { circuitBreaker: true }) },
     };
   });
-  const longest = Math.max(...changes.map(({ settings }) => settings.timeoutMs));
+  const longest = maxOf(changes, ({ settings }) => settings.timeoutMs);
   if (!Number.isFinite(longest)) return {};
   const breakerTargets = changes.filter(({ settings }) => settings.circuitBreaker).map(({ call }) => call.to.name);
   return {

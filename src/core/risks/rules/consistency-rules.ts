@@ -2,7 +2,7 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import { allRequestsOf, formatNameList, listNames, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -23,7 +23,7 @@ export const weakQuorum: StructuralRule = {
           nodes: [node],
           budgetImpact: {
             journeys: allRequestsOf(readers),
-            degraded: Math.max(...stale.map(({ staleAfterTenMs }) => staleAfterTenMs ?? missProbability)),
+            degraded: maxOf(stale, ({ staleAfterTenMs }) => staleAfterTenMs ?? missProbability),
             minutesPerYear: minutesPerAverageYear,
           },
           title: `Reads from ${nameOf(node)} can miss the latest write`,
@@ -56,19 +56,16 @@ export const consistencyMismatch: StructuralRule = {
       const { name } = journey;
       const sourceNames = formatNameList(staleSources.map(({ node }) => nameOf(node)));
       const perSecond = sumBy(staleSources, ({ staleReadsPerSecond }) => staleReadsPerSecond ?? 0);
-      const staleForMs = Math.max(
-        ...staleSources.map(({ settledAfterMs, oldestMs }) => settledAfterMs ?? oldestMs ?? 0),
-      );
+      const staleForMs = maxOf(staleSources, ({ settledAfterMs, oldestMs }) => settledAfterMs ?? oldestMs ?? 0);
       return {
         nodes: staleSources.map(({ node }) => node),
         at: [id],
         budgetImpact: {
           journeys: allRequestsOf([id]),
-          degraded: Math.max(
-            ...staleSources.map(
-              (staleSource) =>
-                staleSource.share * (isCacheRace(staleSource) ? cacheRaceFraction : (staleSource.staleAfterTenMs ?? 1)),
-            ),
+          degraded: maxOf(
+            staleSources,
+            (staleSource) =>
+              staleSource.share * (isCacheRace(staleSource) ? cacheRaceFraction : (staleSource.staleAfterTenMs ?? 1)),
           ),
           minutesPerYear: minutesPerAverageYear,
         },

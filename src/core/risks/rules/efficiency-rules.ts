@@ -3,8 +3,9 @@ import { fails, failureMinutesPerYear } from "#src/core/component-api/rules/fail
 import { instancesOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
-import { minBy, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { nodeRule, type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
@@ -27,10 +28,8 @@ export const lowHitRatioRule = nodeRule({
       return null;
     // Skip origins behind a router, because a router's latency excludes that of its databases.
     if (onMiss.some(({ to }) => to.role === "router")) return null;
-    const storeMs = Math.max(
-      ...onMiss.map(({ to, networkMs }) => (to.metrics.residenceMs.mean ?? Number.NaN) + networkMs),
-    );
-    const networkMs = Math.max(...node.callers.map((call) => call.networkMs));
+    const storeMs = maxOf(onMiss, ({ to, networkMs }) => (to.metrics.residenceMs.mean ?? Number.NaN) + networkMs);
+    const networkMs = maxOf(node.callers, (call) => call.networkMs);
     if (residenceMs.mean === null || Number.isNaN(storeMs)) return null;
     const withCacheMs = residenceMs.mean + networkMs + (1 - cache.hitRatio) * storeMs;
     return {
@@ -163,7 +162,7 @@ export const poolSize: StructuralRule = {
   source: "PostgreSQL wiki, Number Of Database Connections: cores × 2 + effective spindles.",
   check: safeReductions(({ design }) =>
     design.nodes
-      .filter(({ role }) => role === "store" || role === "replica")
+      .filter(({ role }) => isStoreRole(role))
       .flatMap((node) => {
         const pools = pooledCallsTo(node);
         const connections = sumBy(pools, (call) => call.connections?.size ?? 0);

@@ -5,7 +5,7 @@ import type { CallFacts, NodeFacts, VisitFacts } from "#src/core/component-api/r
 import { allRequestsOf, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
-import { groupBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { groupBy, maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -130,8 +130,7 @@ const plausibleSkew = 0.15;
 /** Returns the equal units that split a component's traffic by key, and their utilization. */
 function keyedUnitsOf(node: NodeFacts) {
   const { kind, metrics, callees } = node;
-  const busiest = (calls: readonly CallFacts[]): number =>
-    Math.max(0, ...calls.map(({ to }) => to.metrics.demandUtilization));
+  const busiest = (calls: readonly CallFacts[]): number => maxOf(calls, ({ to }) => to.metrics.demandUtilization, 0);
   if (kind === "stream" && "partitions" in userSettings(node.definition)) {
     const consumers = consumersOf(node).filter(({ to }) => to.role === "server");
     const utilization = Math.max(metrics.demandUtilization, busiest(consumers));

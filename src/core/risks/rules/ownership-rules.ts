@@ -1,3 +1,4 @@
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import {
   degrades,
@@ -8,7 +9,7 @@ import {
 import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
-import { groupBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, groupBy, keyBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
@@ -31,9 +32,7 @@ function writingJourneysOf(
   { id, from, to, condition }: CallFacts,
 ): readonly number[] {
   const { resolved, callsOfEdge, model } = compiled;
-  const edge = resolved.outgoing[resolved.nodeById.get(from.id)?.index ?? -1]?.find(
-    (candidate) => candidate.edge.id === id,
-  );
+  const edge = resolved.outgoing[nodeIndexOf(resolved, from.id)]?.find((candidate) => candidate.edge.id === id);
   if (edge === undefined || condition === "fallback") return [];
   // A pooler can send a journey to only some of the databases behind it.
   const reaches = (index: number): boolean =>
@@ -217,12 +216,12 @@ export const lockOrder: StructuralRule = {
         const locks = callees
           .filter(({ to, callsPerSecond }) => to.kind === "lock-service" && callsPerSecond > 0)
           // A second call over the same connection releases the lock.
-          .filter((call) => callees.find(({ id }) => id === call.id) === call);
+          .filter((call) => findById(callees, call.id) === call);
         return locks.flatMap((first) =>
           locks.filter(({ order }) => order > first.order).map((next) => ({ first, next })),
         );
       });
-    const distinct = new Map(pairs.map((pair) => [`${pair.first.id} ${pair.next.id}`, pair]));
+    const distinct = keyBy(pairs, (pair) => `${pair.first.id} ${pair.next.id}`);
     return [...distinct.values()].flatMap(({ first, next }) => {
       const other = firstCallByLockOrder.get(JSON.stringify([next.to.id, first.to.id]));
       firstCallByLockOrder.set(JSON.stringify([first.to.id, next.to.id]), first);

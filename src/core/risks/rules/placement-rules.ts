@@ -3,13 +3,14 @@ import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
 import { groupOf, isManaged, isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, formatDowntime, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { suggestRecoveryStrategy } from "#src/core/metrics/text/data-text.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
-const isDataStore = ({ role }: NodeFacts): boolean => role === "store" || role === "replica";
+const isDataStore = ({ role }: NodeFacts): boolean => isStoreRole(role);
 
 /** Estimate: a region fails once every 20 years, for four hours. */
 const regionOutagesPerYear = 0.05;

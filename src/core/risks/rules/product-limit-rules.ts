@@ -14,7 +14,7 @@ import { asDistribution, shapeOf } from "#src/core/component-api/service-time-di
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
@@ -75,7 +75,7 @@ export const shortVisibilityTimeout = nodeRule({
     if (limitMs === null || node.settings["deliveryGuarantee"] === "at-most-once") return null;
     return consumersOf(node).flatMap(({ to, callsPerSecond }) => {
       const runMs = callsPerSecond === 0 ? 0 : p99RunMs(to);
-      const longestMs = callsPerSecond === 0 ? 0 : Math.max(runMs, ...to.callees.map(maxCallDurationMs));
+      const longestMs = callsPerSecond === 0 ? 0 : maxOf(to.callees, maxCallDurationMs, runMs);
       if (longestMs <= limitMs) return [];
       const isRoutine = runMs > limitMs;
       return {

@@ -10,7 +10,7 @@ import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -65,13 +65,13 @@ export const aggressiveTimeout = nodeRule({
       const { to, timeoutMs, networkMs } = call;
       const p99Ms = (to.metrics.residenceMs.p99 ?? 0) + networkMs;
       const inner = timeoutMs === null ? [] : [...reachableFrom(to.callees, unboundedCallsOf)];
-      const downstreamMs = Math.max(0, ...inner.map(maxCallDurationMs));
+      const downstreamMs = maxOf(inner, maxCallDurationMs, 0);
       if (timeoutMs === null || call.callsPerSecond === 0 || Math.max(p99Ms, downstreamMs) <= timeoutMs) return [];
       // A short timeout on an optional call is intentional.
       if (call.optional) return [];
       // A gateway's response timeout has its own rule, and no connection setting can raise it.
       if (timeoutMs === node.settings["longestAnswerMs"]) return [];
-      const attempts = (call.retries + 1) * (1 + Math.max(0, ...inner.map(({ retries }) => retries)));
+      const attempts = (call.retries + 1) * (1 + maxOf(inner, ({ retries }) => retries, 0));
       const isBelowP99 = p99Ms > timeoutMs;
       const suggestedMs = roundUpToNice(1.2 * Math.max(p99Ms, downstreamMs));
       return [

@@ -8,6 +8,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { hasAssumedLimit } from "#src/core/metrics/assumed-limits.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatMultiple, formatPercent, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
@@ -116,7 +117,7 @@ export const potentialRetryStorm = nodeRule({
         stormUtilization: overload,
         safeUpToLoad: retrySafeUpToLoad,
         stableUpToLoad: retryStableUpToLoad,
-        mostAttemptsPerRequest: Math.max(1, ...node.visits.map(({ journey }) => journey.retryAmplification)),
+        mostAttemptsPerRequest: maxOf(node.visits, ({ journey }) => journey.retryAmplification, 1),
       },
       impact: describeStorm(overload, seconds, isAssumed),
       detection: `Attempts per call to ${node.name} stay high after a stall.`,

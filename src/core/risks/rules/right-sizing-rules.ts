@@ -2,6 +2,7 @@ import { applicationServers } from "#src/core/component-api/rules/application-se
 import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
 
@@ -66,9 +67,7 @@ export const noMonitoring: StructuralRule = {
   source:
     "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems (citation not verified).",
   check: ({ design: { nodes, journeys, requirements } }) => {
-    const target = Math.max(
-      ...journeys.map(({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0),
-    );
+    const target = maxOf(journeys, ({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0);
     if (target < strictSlo || nodes.some(({ kind }) => monitoringKinds.has(kind))) return [];
     const allowedMs = downtimeMinutes(target) * 60_000;
     return [

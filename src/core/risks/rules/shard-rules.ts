@@ -4,7 +4,7 @@ import { nodeFix, numericSetting } from "#src/core/component-api/rules/rule-help
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hotShardAdvice } from "#src/core/remedies/scalable-nodes.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { minOf, sumBy } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatCount,
@@ -130,9 +130,7 @@ export const prematureSharding: StructuralRule = {
 
       const isSized =
         stores.length > 0 && stores.every((store) => store.bytesAtHorizon !== null && store.diskBytes !== null);
-      const diskBytes = isSized
-        ? Math.min(...stores.map((store) => Number(store.diskBytes) / shardsOf(store.node)))
-        : null;
+      const diskBytes = isSized ? minOf(stores, (store) => Number(store.diskBytes) / shardsOf(store.node)) : null;
       const isSmall =
         Math.max(projectedBytes(growth.stores), volume?.bytesAfterYear ?? 0) <=
         (shardBytes ?? defaultRequirements.shardBytes);

@@ -10,7 +10,7 @@ import { suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
 import { idleThreadsOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
-import { appendTo, descending } from "#src/core/util/collections.ts";
+import { appendTo, descending, minOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -78,7 +78,7 @@ function pathsByCaller(nodes: readonly NodeFacts[]): ReadonlyMap<NodeFacts, read
 }
 
 function rateOf({ calls }: CallPath): number {
-  return Math.min(...calls.map(({ callsPerSecond }) => callsPerSecond));
+  return minOf(calls, ({ callsPerSecond }) => callsPerSecond);
 }
 
 /** A breaker needs a timeout to notice a hang. A connection pool is a bulkhead only if it rejects excess calls. */

@@ -4,6 +4,7 @@ import { downstreamNodes, isActiveSyncCall } from "#src/core/component-api/rules
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { listedCalls } from "#src/core/design/route.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -84,7 +85,10 @@ function moveAfter({ id, from }: CallFacts, transaction: readonly CallFacts[]): 
     const calls = rest.toSpliced(rest.lastIndexOf(last) + 1, 0, ...moved.map(({ parallel: _, ...call }) => call));
     return moved.length === 0 ? [] : [{ journey: journey.id, caller: from.id, calls }];
   });
-  const lastOrder = Math.max(...from.callees.filter((call) => isMember(call.id)).map(({ order }) => order));
+  const lastOrder = maxOf(
+    from.callees.filter((call) => isMember(call.id)),
+    ({ order }) => order,
+  );
   return { edgeSettings: { [id]: { order: lastOrder + 0.5 } }, ...(routeCalls.length > 0 && { routeCalls }) };
 }
 

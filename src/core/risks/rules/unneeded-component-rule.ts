@@ -5,7 +5,7 @@ import type { ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "#src/c
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, minOf } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMoney,
@@ -107,7 +107,7 @@ function isUnneededCache(node: NodeFacts, growth: number): boolean {
 
 /** Whether an availability SLO depends on the cache serving hits while its origin is down. */
 function masksOriginOutages(node: NodeFacts, { requirements }: DesignFacts): boolean {
-  const originAvailability = Math.min(1, ...callsOnMiss(node).map(({ to }) => to.metrics.availability));
+  const originAvailability = minOf(callsOnMiss(node), ({ to }) => to.metrics.availability, 1);
   return node.visits.some(
     ({ journey }) => (availabilityTargetOf({ requirements }, journey.definition) ?? 0) > originAvailability,
   );

@@ -7,7 +7,7 @@ import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { descending, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, hasKeys, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -73,7 +73,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     .sort(descending(({ id }) => percentOfFailures(id)));
   const changes = causes
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)
-    .filter(([, settings]) => Object.keys(settings).length > 0);
+    .filter(([, settings]) => hasKeys(settings));
   const names = formatNameList(changes.map(([id]) => nameOf(id)));
   const fraction = failedPerSecond / requestRateOf(design);
   const [worst] = causes;

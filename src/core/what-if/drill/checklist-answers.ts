@@ -1,3 +1,4 @@
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -63,12 +64,7 @@ export const answerers: Readonly<
   silentFailure({ kind: { role }, metrics }) {
     const stale = metrics?.cache?.staleReadShare;
     if (stale != null) return known(`${formatPercent(stale)} of reads are stale. Monitor the age of the cached data.`);
-    const failure =
-      role === "store" || role === "replica"
-        ? "data corruption"
-        : role === "broker"
-          ? "lost messages"
-          : "incorrect responses";
+    const failure = isStoreRole(role) ? "data corruption" : role === "broker" ? "lost messages" : "incorrect responses";
     return open(`The design doesn't specify how to detect ${failure}.`);
   },
 

@@ -4,6 +4,7 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 
 /** A load at which the design's behavior changes. */
 export interface LoadThreshold {
@@ -66,5 +67,5 @@ export function loadThresholds(design: Design, report: AnalysisReport, knee: num
       marker: { label: "Saturated", tone: "over" },
     });
   }
-  return thresholds.sort((a, b) => a.load - b.load);
+  return thresholds.sort(ascending(({ load }) => load));
 }

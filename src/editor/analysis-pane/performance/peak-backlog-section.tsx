@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { descending, findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
@@ -17,7 +17,7 @@ export function PeakBacklogSection({ design, report }: { readonly design: Design
   const [selectedId, setSelectedId] = useState<string | null>(null);
   const rows = report.nodes
     .flatMap(({ id, peakBacklog }) => (peakBacklog === undefined ? [] : [{ id, ...peakBacklog }]))
-    .sort((a, b) => b.maxDelayMs - a.maxDelayMs);
+    .sort(descending(({ maxDelayMs }) => maxDelayMs));
   const row = findById(rows, selectedId) ?? rows[0];
   if (row === undefined) return null;
   const name = nodeName(design, row.id);

@@ -1,5 +1,6 @@
 import { attachedItemId } from "#src/core/design/annotations.ts";
 import type { ArrowEnd, Design, Position } from "#src/core/design/document.ts";
+import { roundPoint } from "#src/core/design/geometry/box.ts";
 
 /**
  * Returns the ID of the node, note, text, or image at a point in client pixels. Ignores containers, frames, and lines.
@@ -26,5 +27,5 @@ export function arrowEndAt(
 ): ArrowEnd {
   const itemId = findAttachableItemAt(design, client);
   const isOtherEndAttached = other !== undefined && attachedItemId(other) === itemId;
-  return itemId === null || isOtherEndAttached ? { x: Math.round(x), y: Math.round(y) } : { at: itemId };
+  return itemId === null || isOtherEndAttached ? roundPoint({ x, y }) : { at: itemId };
 }

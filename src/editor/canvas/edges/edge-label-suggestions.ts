@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 
@@ -22,7 +23,7 @@ export function suggestEdgeLabels(design: Design, { source, target }: DesignEdge
   if (to === undefined) return [];
   const operations = operationsByKind[to.id];
   if (operations !== undefined) return operations;
-  if (to.role === "store" || to.role === "replica") return ["SELECT", "INSERT"];
+  if (isStoreRole(to.role)) return ["SELECT", "INSERT"];
   if (to.category === "cache" && to.role === "cache") return ["GET", "SET"];
   return ["GET", "POST", "gRPC"];
 }

@@ -3,6 +3,7 @@ import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -121,7 +122,7 @@ function revealSelection(tools: CanvasTools): void {
   const { design, selectedNodes, selectedEdges } = session.store.getState();
   const shown = uiStore(session).get(focusSlice)?.design;
   if (shown === undefined || ![...selectedNodes, ...selectedEdges].some((id) => isHidden(session, id))) return;
-  if (selectedNodes.size === design.nodes.size + design.annotations.size) {
+  if (selectedNodes.size === canvasItemCount(design)) {
     const components = [...shown.nodes.values()].flatMap(({ id, kind }) => (kindDirectory.isContainer(kind) ? [] : id));
     session.select(components, shown.edges.keys());
     return;

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { needsLayout } from "#src/core/design/queries.ts";
+import { canvasItemCount, needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
@@ -98,7 +98,7 @@ function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | n
     else if (!pasteDiagram(tools, parsePastedText(text, design), text, pointer)) pasteText(tools, text, pointer);
     return;
   }
-  const wasEmpty = design.nodes.size + design.annotations.size === 0;
+  const wasEmpty = canvasItemCount(design) === 0;
   const asNote = { label: "Paste as note", run: () => pasteText(tools, text, pointer) };
   const center = pointer === null ? tools.view.center() : tools.view.toCanvas(pointer);
   if (!session.paste(text, dropLocationAt(tools, center), asNote)) return;

@@ -1,6 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { DraggedTile } from "#src/editor/shared/components/dragged-tile.tsx";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -21,7 +22,7 @@ const hintDelayMs = 60_000;
 
 /** Shows three ways to start on an empty canvas. Clicking an example performs it. */
 export function EmptyHint() {
-  const isEmpty = useSession(({ design }) => design.nodes.size + design.annotations.size === 0);
+  const isEmpty = useSession(({ design }) => canvasItemCount(design) === 0);
   const hasPreview = useUi(previewSlice, ({ design }) => design !== null);
   const isReadOnly = useIsReadOnly();
   const [isSuppressed, setIsSuppressed] = useState(false);

@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Position } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
@@ -78,7 +79,7 @@ export function planInsertion(
   const args = { id, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory };
   return {
     nodeId: node.id,
-    label: formatInsertionLabel(design, node.name ?? node.id, id),
+    label: formatInsertionLabel(design, recordName(node), id),
     command: (current) =>
       "existingId" in choice
         ? insertInEdge(current, { ...args, node: node.id })

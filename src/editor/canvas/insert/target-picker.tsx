@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { setParent } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
@@ -90,7 +91,7 @@ export function commandFor(node: DesignNode): Omit<PaletteCommand, "onRun"> {
   const Icon = kindIcons.get(node.kind);
   return {
     id: node.id,
-    label: node.name ?? node.id,
+    label: recordName(node),
     hint: kind === undefined ? node.kind : nodeCaption(node, kind),
     keywords: [node.kind, node.id],
     icon: Icon === undefined ? undefined : <Icon size={16} />,

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { groupBy, idsOf } from "#src/core/util/collections.ts";
+import { ascending, groupBy, idsOf } from "#src/core/util/collections.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem, itemIdAt } from "../focus.ts";
 import { boundsOfItems } from "../reveal-items.ts";
@@ -21,9 +21,7 @@ export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): r
     else row.members.push({ id, x });
   }
   return rows.flatMap(({ members }) =>
-    members
-      .sort((first, second) => first.x - second.x)
-      .flatMap(({ id }) => [id, ...idsOf(edgesBySource.get(id) ?? [])]),
+    members.sort(ascending(({ x }) => x)).flatMap(({ id }) => [id, ...idsOf(edgesBySource.get(id) ?? [])]),
   );
 }
 

@@ -3,6 +3,7 @@ import { fitCaption, hasMetricText, layoutName, type NodeDetailLevel } from "#sr
 import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
@@ -25,7 +26,7 @@ interface CardHeaderProps {
 /** The tile, name, caption, and risk icon. If the caption has no space, a badge shows the machine count. */
 export const CardHeader = memo(function CardHeader(props: CardHeaderProps): ReactElement {
   const { node, caption, countBadge, level, isSketch, hasNote, severity, isRenaming } = props;
-  const name = node.name ?? node.id;
+  const name = recordName(node);
   const options = { level, isSketch, hasRisk: severity !== null };
   const layout = layoutName(name, options);
   const visibleCaption =

@@ -2,6 +2,7 @@ import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { centerOf, distanceBetween, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind } from "../canvas-store.ts";
@@ -59,7 +60,7 @@ export function moveBelowText({ canvas, session }: CanvasTools, center: Position
 
   const textBoxes = [...canvas.getState().boxes]
     .flatMap(([id, box]) => (/^(?:note|text)$/.test(annotations.get(id)?.type ?? "") ? [box] : []))
-    .sort((first, second) => first.y - second.y);
+    .sort(ascending(({ y }) => y));
   let { y } = center;
   for (const box of textBoxes)
     if (overlapsCentered(box, { x: center.x, y }, size)) y = box.y + box.height + 8 + size.height / 2;

@@ -7,8 +7,16 @@ import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
+import {
+  bottomRightOf,
+  boxAround,
+  centerOf,
+  offsetBetween,
+  topLeftOf,
+  zeroPoint,
+} from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";
@@ -33,15 +41,15 @@ export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center:
     card === null
       ? createNodeAt(tools, nodeSpec, { ...snapToGrid(topLeft), ...size })
       : createNode(design, nodeSpec, belowMembers(design, card), card);
-  addAndRename(tools, `Add ${node.name ?? node.id}`, node);
+  addAndRename(tools, `Add ${recordName(node)}`, node);
 }
 
 /** Adds a container that fills a box and encloses the items in it. `contents` describes them for the undo label. */
 export function placeContainer(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box, contents: string): void {
-  const [start, end] = [snapToGrid(box), snapToGrid({ x: box.x + box.width, y: box.y + box.height })];
+  const [start, end] = [snapToGrid(box), snapToGrid(bottomRightOf(box))];
   const size = { width: end.x - start.x, height: end.y - start.y };
   const node = { ...createNodeAt(tools, nodeSpec, { ...start, ...size }), size };
-  addAndRename(tools, `Add ${node.name ?? node.id}${contents}`, node);
+  addAndRename(tools, `Add ${recordName(node)}${contents}`, node);
 }
 
 /** Creates a node whose parent is the container under the box's center. */
@@ -102,7 +110,7 @@ export function placeConnectedNode(
   const node = createConnectedNode(tools, from, nodeSpec, placement, name);
   if (node === null) return;
   const { design } = session.store.getState();
-  const label = `Add ${node.name ?? node.id} after ${nameOf(design, from)}`;
+  const label = `Add ${recordName(node)} after ${nameOf(design, from)}`;
   if (!session.runOrNotify(label, inSelectedJourney(session, addConnectedNode), { node, source: from })) return;
   offerToUseNewEdge(session, design);
   session.select([node.id], []);

@@ -1,4 +1,5 @@
 import { Suspense, useMemo } from "react";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -20,8 +21,7 @@ export function PresentHost() {
         group: "view",
         shortcuts: ["Alt+Z"],
         keywords: ["slides", "full screen", "show", "zen", "talk"],
-        disabledReason: ({ design }) =>
-          design.nodes.size + design.annotations.size === 0 ? "The design is empty." : null,
+        disabledReason: ({ design }) => (canvasItemCount(design) === 0 ? "The design is empty." : null),
         run: () => setPresentation(session, isPresenting ? null : { slideIndex: 0, visibleIds: null }),
       },
       {

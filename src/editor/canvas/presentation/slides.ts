@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -55,7 +56,7 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
           : journeySteps(flow).nodeIds;
       const containerIds = [...nodeIds].flatMap((id) => ancestorsOf(design, id));
       return {
-        name: journey.name ?? journey.id,
+        name: recordName(journey),
         journey: journey.id,
         fitIds: [...nodeIds],
         shown: new Set([...nodeIds, ...containerIds]),

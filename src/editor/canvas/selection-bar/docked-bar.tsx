@@ -3,6 +3,7 @@ import { useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/components/node-metric-value.tsx";
@@ -35,7 +36,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
   const startY = useRef(0);
   const slot = document.querySelector("[data-slot=selection]");
   if (slot === null || (isReadOnly && isContainerKind(node.kind))) return null;
-  const name = node.name ?? node.id;
+  const name = recordName(node);
   return createPortal(
     <div role="toolbar" aria-label={`Actions for ${name}`} className={styles["docked"]} data-read-only={isReadOnly}>
       <button

@@ -5,12 +5,12 @@ import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { addCall, updateCall } from "#src/core/editing/journeys/call-commands.ts";
 import { edgesBehind, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -128,8 +128,7 @@ export function CallOptions({ editor: { design, journeyId, edit, setPopup }, row
       ...(form.operation !== initial.operation && { operation: form.operation || null }),
       ...(form.condition !== initial.condition && { condition, of }),
     };
-    if (Object.keys(fields).length === 0 || edit(`Change ${callName(design, row)}`, setFields(row, fields)))
-      setPopup(null);
+    if (!hasKeys(fields) || edit(`Change ${callName(design, row)}`, setFields(row, fields))) setPopup(null);
   }
 
   return (
@@ -199,7 +198,7 @@ export function CallPicker({
         const created = create(current, args);
         return created.ok ? add(created.value, args) : created;
       };
-      if (edit(`Add call from ${caller} to ${node.name ?? node.id}`, command, positions[0])) onAdd();
+      if (edit(`Add call from ${caller} to ${recordName(node)}`, command, positions[0])) onAdd();
     },
   });
   const isCallable = ({ id, kind }: DesignNode): boolean =>

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, boxAround, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomRightOf, boxAround, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** Stretches the two halves of a card, from its center to each edge, by `before` and `after`. */
@@ -41,7 +42,7 @@ export function toStored(stretch: CanvasStretch | null | undefined, { x, y }: Po
 export function displayedBox(stretch: CanvasStretch, box: Box, isArea: boolean): Box {
   if (!isArea) return boxAround(toDisplayed(stretch, centerOf(box)), box);
   const start = toDisplayed(stretch, box);
-  const end = toDisplayed(stretch, { x: box.x + box.width, y: box.y + box.height });
+  const end = toDisplayed(stretch, bottomRightOf(box));
   return { ...start, width: end.x - start.x, height: end.y - start.y };
 }
 
@@ -83,7 +84,7 @@ export function stretchAround(
   };
   // Items in the card's row or column have one way out. Moving them first often clears the diagonal ones too.
   const blocked = neighbors.filter((box) => overlaps(box, cleared)).map(exitsOf);
-  for (const exits of blocked.sort((first, second) => first.length - second.length)) {
+  for (const exits of blocked.sort(ascending(({ length }) => length))) {
     const [cheapest] = [...exits].sort(([one, far], [other, near]) => far - push[one] - (near - push[other]));
     if (cheapest !== undefined) push[cheapest[0]] = Math.max(push[cheapest[0]], cheapest[1]);
   }

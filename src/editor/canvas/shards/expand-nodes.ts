@@ -2,6 +2,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import {
   type Box,
+  bottomRightOf,
   boxAround,
   centerOf,
   containsPoint,
@@ -99,6 +100,6 @@ export function storedMove(expansion: Expansion, id: string, dropped: Box, delta
 
 function storedArea(stretch: CanvasStretch, box: Box): Box {
   const start = toStored(stretch, box);
-  const end = toStored(stretch, { x: box.x + box.width, y: box.y + box.height });
+  const end = toStored(stretch, bottomRightOf(box));
   return { ...start, width: end.x - start.x, height: end.y - start.y };
 }

@@ -7,6 +7,7 @@ import { edgesTo } from "#src/core/design/queries.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import { inferKindFromName } from "#src/io/text-syntax/plan-name.ts";
@@ -51,7 +52,7 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   if (!isDefinite && term?.nameClass === "generic") return;
   const label = `Change to ${term?.nameClass === "product" && !kind?.isContainer ? term.spelling : kind?.title}`;
   const change = () => void session.runOrNotify(label, changeKindAndName, { id, ...implied });
-  const canChangeDirectly = isUndecided || (isNew && isDefinite && Object.keys(settings).length === 0);
+  const canChangeDirectly = isUndecided || (isNew && isDefinite && !hasKeys(settings));
   if (canChangeDirectly) change();
   else session.notify("info", `The type and settings of ${node.name ?? id} are unchanged.`, { label, run: change });
 }

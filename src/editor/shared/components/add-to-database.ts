@@ -1,6 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { Session } from "#src/editor/session/session.ts";
 
 /** The component types that become a setting of the database that they're added to. */
@@ -24,7 +25,7 @@ export function databaseAddition(node: DesignNode | undefined, kind: string | un
   const isReplica = addition.noun === "replica";
   const target = isReplica && Number(settings["shards"]) > 1 ? "each shard of " : "";
   return {
-    label: `Add a ${addition.noun} to ${target}${node.name ?? node.id}`,
+    label: `Add a ${addition.noun} to ${target}${recordName(node)}`,
     settings: {
       // Like a drawn replica, the first one serves reads unless the user has routed them.
       ...(isReplica && !settings[field.name] && { readFrom: "replicas" }),

@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 interface Instances {
@@ -29,7 +30,7 @@ export function useInstances(node: DesignNode): Instances | null {
     count: typeof count === "number" ? count : 1,
     set(value) {
       const args = { id: node.id, key: "instances", value, kinds: kindDirectory };
-      const error = session.run(`Set instances of ${node.name ?? node.id}`, setSetting, args, `${node.id} instances`);
+      const error = session.run(`Set instances of ${recordName(node)}`, setSetting, args, `${node.id} instances`);
       if (error !== null) session.notify("problem", error);
     },
   };

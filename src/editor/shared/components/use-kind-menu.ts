@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -20,7 +21,7 @@ export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntr
       checked: kind.id === node.kind,
       disabledReason: outcome.ok ? undefined : outcome.problem.message,
       onSelect: () => {
-        const label = `Change ${node.name ?? node.id} to ${kind.title}`;
+        const label = `Change ${recordName(node)} to ${kind.title}`;
         const error = session.run(label, changeComponentType, { id: node.id, kind: kind.id });
         if (error !== null) session.notify("problem", error);
       },

@@ -4,6 +4,7 @@ import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { formatNumber, ratePeriodOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -26,7 +27,7 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
   const isReadOnly = useIsReadOnly();
   const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
   const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
-  const name = journey.name ?? journey.id;
+  const name = recordName(journey);
   const isGuess = isGuessed(journey, "ratePerSecond");
   // Each keystroke commits, so the unit must not follow the rate during an edit.
   const [rateOnFocus, setRateOnFocus] = useState<number | null>(null);

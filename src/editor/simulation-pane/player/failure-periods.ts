@@ -1,5 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatFailureType } from "../format-failures.ts";
 
 export interface FailurePeriod {
@@ -24,5 +25,5 @@ export function failurePeriods(
       const endMs = type === "cold" ? startMs : Math.min(startMs + forMs, failoverMs);
       return { startMs, endMs, label: formatFailureType(effect) };
     })
-    .sort((first, second) => first.startMs - second.startMs);
+    .sort(ascending(({ startMs }) => startMs));
 }

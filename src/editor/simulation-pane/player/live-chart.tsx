@@ -1,4 +1,5 @@
 import { useId } from "react";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatSimulatedTime } from "../simulation-text.ts";
 import type { FailurePeriod } from "./failure-periods.ts";
 import styles from "./live-chart.module.css";
@@ -127,7 +128,7 @@ export interface ValueAxis {
 
 /** Returns an axis from 0 that fits the values with some space above them, and has up to three round ticks. */
 export function fitAxis(values: readonly number[]): ValueAxis {
-  const max = values.reduce((highest, value) => Math.max(highest, value), 0) * 1.2 || 1;
+  const max = maxOf(values, (value) => value, 0) * 1.2 || 1;
   const power = 10 ** Math.floor(Math.log10(max / 3));
   const step = power * ([1, 2, 2.5, 5].find((factor) => 3 * factor * power > max) ?? 10);
   return { max, ticks: [0, step, 2 * step].filter((tick) => tick <= max) };

@@ -1,6 +1,6 @@
 import { type NetworkTime, visitNetworkTimes } from "#src/core/metrics/simulation/visit-network-times.ts";
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, maxOf, sumBy } from "#src/core/util/collections.ts";
 
 /** A time segment within a waterfall row. */
 export interface TraceSegment {
@@ -41,7 +41,7 @@ const segmentTypes = { wait: "waiting", service: "service", delay: "delay", paus
  */
 export function traceRows(trace: SimulatedTrace): readonly TraceRow[] {
   const { spans, arrivedMs } = trace;
-  const last = trace.endedMs ?? spans.reduce((latest, span) => Math.max(latest, span.endMs ?? span.startMs), arrivedMs);
+  const last = trace.endedMs ?? maxOf(spans, (span) => span.endMs ?? span.startMs, arrivedMs);
   const endOf = (span: SimulatedSpan) => (span.endMs ?? last) - arrivedMs;
   const visitOf: number[] = [];
   const attemptsOf = new Map<number, number>();

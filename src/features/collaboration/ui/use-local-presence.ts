@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { roundPoint } from "#src/core/design/geometry/box.ts";
 import { useCanvasTools } from "#src/editor/canvas/canvas-context.ts";
 import { type FlowView, useOnMove, zoomBounds } from "#src/editor/canvas/react-flow-viewport.ts";
 import type { Presence } from "#src/features/collaboration/state/presence.ts";
@@ -17,7 +18,7 @@ export function useBroadcastPointer(presence: Presence, frame: HTMLElement): voi
         ({ clientX, clientY, buttons }) => {
           const { x, y } = view.toCanvas({ x: clientX, y: clientY });
           const isLaser = buttons === 1 && session.store.getState().tool === "laser";
-          presence.report({ pointer: { x: Math.round(x), y: Math.round(y) }, isLaser });
+          presence.report({ pointer: roundPoint({ x, y }), isLaser });
         },
         options,
       );

@@ -1,5 +1,5 @@
 import { editDistance } from "#src/core/util/closest-match.ts";
-import { maxOf } from "#src/core/util/collections.ts";
+import { descending, maxOf } from "#src/core/util/collections.ts";
 import { singular, toTokens } from "#src/core/util/words.ts";
 import { guidePages } from "./contents.ts";
 import { claimsOf, type GuidePage } from "./page.ts";
@@ -103,7 +103,7 @@ export function searchGuide(query: string): readonly GuideHit[] {
   const hasFullMatch = hits.some(({ isAbout: matchesAllTerms }) => matchesAllTerms);
   return hits
     .filter(({ isAbout: matchesAllTerms, score }) => matchesAllTerms || score >= (hasFullMatch ? best : best / 2))
-    .sort((a, b) => b.score - a.score);
+    .sort(descending(({ score }) => score));
 }
 
 /** Returns up to three strong matches for mixed result lists, such as the command palette. */

@@ -2,6 +2,7 @@ import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -113,7 +114,7 @@ function RelatedComponents({ kinds }: { readonly kinds: readonly string[] }) {
   const reveal = useAction("go-to-selection");
   const nodes = (report?.nodes ?? [])
     .filter(({ id }) => kinds.includes(design.nodes.get(id)?.kind ?? ""))
-    .sort((a, b) => b.demandUtilization - a.demandUtilization);
+    .sort(descending(({ demandUtilization }) => demandUtilization));
   if (nodes.length === 0) return null;
   return (
     <div>

@@ -2,6 +2,7 @@ import { Pencil, Undo2 } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { type FailureQuestion, setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -26,7 +27,7 @@ export function EditableAnswer({ node, question, label, note, computed, userAnsw
   const [isRejected, setRejected] = useState(false);
   const editButton = useRestoreFocus(isEditing);
   function save(text: string): string | null {
-    const name = node.name ?? node.id;
+    const name = recordName(node);
     const savedText = text.trim() === computed ? "" : text;
     const error = run(`Answer “${label}” for ${name}`, setFailureAnswer, { ...question, id: node.id, text: savedText });
     setRejected(error !== null);

@@ -1,6 +1,15 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { addTo, appendTo, definedFields, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import {
+  addTo,
+  appendTo,
+  definedFields,
+  getOrCreate,
+  groupBy,
+  hasKeys,
+  sumBy,
+  unique,
+} from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type ImportedMessage, maxCallsPerRequest, type SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, checkCount, checkDepth } from "./chart.ts";
@@ -150,7 +159,7 @@ export class Sequence {
           at,
           label,
           totals,
-          ...(Object.keys(settings).length > 0 && { settings }),
+          ...(hasKeys(settings) && { settings }),
         });
       }
   }

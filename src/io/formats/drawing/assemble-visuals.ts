@@ -1,6 +1,6 @@
 import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { descending, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
@@ -19,7 +19,7 @@ const maxPortSide = 26;
  */
 export function assembleVisuals(visuals: readonly Visual[], nodeTexts: ReadonlySet<Visual>): void {
   const findTexts = indexByBox(visuals.filter(({ role, shape }) => role === "text" || shape.form === "icon"));
-  for (const visual of visuals.toSorted((a, b) => b.depth - a.depth)) {
+  for (const visual of visuals.toSorted(descending(({ depth }) => depth))) {
     if (visual.role !== "component" || visual.absorbedBy !== undefined) continue;
     if (isExported(visual)) {
       if (visual.shape.form === "frame") visual.role = "group";

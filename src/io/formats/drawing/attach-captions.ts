@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, ascending } from "#src/core/util/collections.ts";
 import { boxAt, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
 import { absorb, isDrawn, type Visual } from "./visual.ts";
@@ -43,7 +43,7 @@ function attachClosest(texts: readonly Visual[], blanks: readonly Visual[], gap:
     .filter(({ label }) => !isSentence(label) && !isLineLabel(label))
     .flatMap((text) => findBlank(text.box, gap).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
     .filter(({ text, blank, cost }) => Number.isFinite(cost) && canPair(text, blank))
-    .sort((a, b) => a.cost - b.cost);
+    .sort(ascending(({ cost }) => cost));
   for (const { text, blank } of pairs) {
     if (text.absorbedBy !== undefined || blank.label !== "") continue;
     blank.label = text.label;

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { bottomRightOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -174,6 +175,6 @@ function segmentsOf(wire: Wire): Segment[] {
         { ...bounds, x: bounds.x + fraction * bounds.width, width: 0 },
         { ...bounds, y: bounds.y + fraction * bounds.height, height: 0 },
       ])
-      .map((box) => ({ wire, from: box, to: { x: box.x + box.width, y: box.y + box.height }, box }));
+      .map((box) => ({ wire, from: box, to: bottomRightOf(box), box }));
   });
 }

@@ -57,7 +57,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   );
   const reasons = new Map(items.map((visual) => [visual, findSkipReason(visual, linked)]));
   // A group is needed only if it has a member. Deeper visuals come first, so each group's members are settled.
-  for (const visual of items.toSorted((a, b) => b.depth - a.depth)) {
+  for (const visual of items.toSorted(descending(({ depth }) => depth))) {
     if (visual.parent !== undefined && reasons.get(visual) === undefined) reasons.set(visual.parent, undefined);
   }
   // If every line is dashed, that's the diagram's style and doesn't mean async.

@@ -1,7 +1,7 @@
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, ascending } from "#src/core/util/collections.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions, attachFarCaptions } from "./attach-captions.ts";
 import { attachEnds, type Wire } from "./attach-ends.ts";
@@ -86,7 +86,7 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     const isAtComponent = end?.visual !== undefined && wholeOf(end.visual).role === "component";
     return other === undefined && isAtComponent && wire.arrowheads > 0;
   });
-  for (const visual of visuals.toSorted((a, b) => a.depth - b.depth)) {
+  for (const visual of visuals.toSorted(ascending(({ depth }) => depth))) {
     const { parent } = visual;
     if (parent?.role !== "group" || parent.absorbedBy !== undefined) visual.parent = parent?.parent;
   }

@@ -1,4 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import type { Amounts } from "../../text-syntax/parsed-text.ts";
 import { mergeAmounts, readAmounts, readCountBefore } from "../../text-syntax/read-amounts.ts";
@@ -40,9 +40,9 @@ export function readSizes(label: string): ImportedSizes | undefined {
   const count = /\bx(?:86|64|509|26[45])\b/i.test(label) && label.includes(`x${instances}`) ? undefined : instances;
   const sizes = {
     ...definedFields({ instances: count, shards, standbys }),
-    ...(Object.keys(labeled).length > 0 && { labeled }),
+    ...(hasKeys(labeled) && { labeled }),
   };
-  return Object.keys(sizes).length > 0 ? sizes : undefined;
+  return hasKeys(sizes) ? sizes : undefined;
 }
 
 export const isOnlySizes = (text: string): boolean =>

@@ -1,6 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { keyBy } from "#src/core/util/collections.ts";
+import { ascending, keyBy, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
@@ -99,7 +99,7 @@ function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
     if (seen.has(first)) return [];
     const keys = reachableFrom([first], (key) => neighbors.get(key));
     for (const key of keys) seen.add(key);
-    return [{ keys, box: boundsOf([...keys].flatMap((key) => byKey.get(key) ?? [])) }];
+    return [{ keys, box: boundsOf(lookUpAll(byKey, [...keys])) }];
   });
   const sources = new Set(connections.map(({ source }) => source));
   const seeds = islands.filter(({ keys }) => keys.size >= minComponents && [...keys].some((key) => sources.has(key)));
@@ -112,12 +112,10 @@ function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
   if (areas.length < 2) return [];
   const areaOf = (box: Box | undefined) => findCheapest(areas, (area) => distanceBetween(area, box ?? area));
   const owners = new Map(islands.flatMap(({ keys, box }) => [...keys].map((key) => [key, areaOf(box)] as const)));
-  return areas
-    .toSorted((a, b) => a.y - b.y)
-    .map((area) => ({
-      ...graph,
-      components: components.filter(({ key }) => owners.get(key) === area),
-      connections: connections.filter(({ source }) => owners.get(source) === area),
-      notes: notes.filter(({ box }) => areaOf(box) === area),
-    }));
+  return areas.toSorted(ascending(({ y }) => y)).map((area) => ({
+    ...graph,
+    components: components.filter(({ key }) => owners.get(key) === area),
+    connections: connections.filter(({ source }) => owners.get(source) === area),
+    notes: notes.filter(({ box }) => areaOf(box) === area),
+  }));
 }

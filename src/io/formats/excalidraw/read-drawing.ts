@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { appendTo, ascending, keyBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, keyBy, maxOf } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { boxAt, distanceBetween, findCheapest } from "../drawing/geometry.ts";
@@ -131,7 +131,7 @@ function isIcon(pieces: readonly Element[]): boolean {
 /** Icons imitate text with tiny type, filler, and single letters. */
 function findReadable(pieces: readonly Element[]): Element[] {
   const texts = pieces.filter(({ text }) => text.trim().length > 1 && !/^\s*lorem ipsum/i.test(text));
-  const minSize = texts.reduce((size, text) => Math.max(size, ownFontSize(text) / 3), minFontSize);
+  const minSize = maxOf(texts, (text) => ownFontSize(text) / 3, minFontSize);
   return texts.filter((text) => ownFontSize(text) >= minSize);
 }
 

@@ -1,4 +1,4 @@
-import { keyBy } from "#src/core/util/collections.ts";
+import { keyBy, lookUpAll } from "#src/core/util/collections.ts";
 import type { ImportWarning } from "#src/io/import/imported-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
@@ -82,7 +82,7 @@ export function readManifests(nodes: readonly YamlNode[], budget: ReadBudget): M
     all,
     budget,
     warnings,
-    ofKind: (...kinds) => kinds.flatMap((kind) => byKind.get(kind) ?? []),
+    ofKind: (...kinds) => lookUpAll(byKind, kinds),
     find: (kind, namespace, name) => resources.get(`${kind} ${namespace} ${name}`),
   };
 }

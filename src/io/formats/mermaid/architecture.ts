@@ -1,3 +1,4 @@
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, type ChartNode, checkCount, setLabel } from "../chart/chart.ts";
@@ -67,10 +68,7 @@ export function readArchitecture(chart: Chart, lines: readonly SourceLine[]): vo
     // A set's iterator also visits the items that are added during the loop.
     const joined = reachableFrom([id], (member) => junctions.get(member));
     for (const member of joined) junctions.delete(member);
-    connectEndpoints(
-      chart,
-      [...joined].flatMap((member) => endpoints.get(member) ?? []),
-    );
+    connectEndpoints(chart, lookUpAll(endpoints, [...joined]));
   }
 }
 

@@ -2,6 +2,7 @@ import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -45,7 +46,7 @@ export function writeMermaid(
     kindOf(id)?.isContainer === true ? childrenOf(design, id) : null;
   for (const { item: node, depth, type } of walkTree(roots, childrenIfGroup)) {
     const indent = "  ".repeat(depth + 1);
-    const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), node.name ?? node.id];
+    const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), recordName(node)];
     if (type !== "close") appendTo(idsByKind, node.kind, id);
     if (type !== "leaf") {
       lines.push(type === "open" ? `${indent}subgraph ${id} [${formatLabel(name, [])}]` : `${indent}end`);

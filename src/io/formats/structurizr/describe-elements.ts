@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { hasKeys, lookUpAll, sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import { type Chart, type ChartConnection, type ChartNode, setLabel } from "../chart/chart.ts";
 import { kindsByTitle, readCaption, readConditions, splitClauses } from "../chart/exported-labels.ts";
@@ -51,7 +51,7 @@ export function describeElement(workspace: Workspace, node: ChartNode, element: 
     return;
   }
   const allTags = [...tags, ...(host?.tags ?? [])].filter((tag) => !builtInTag.test(tag));
-  const shapes = tags.flatMap((tag) => workspace.shapes.get(tag) ?? []);
+  const shapes = lookUpAll(workspace.shapes, tags);
   const shape = shapes.at(-1) ?? "";
   node.tags = [...allTags.filter((tag) => !themeTag.test(tag)), ...(host ? [host.technology, host.name] : [])];
   setLabel(node, name);
@@ -83,7 +83,7 @@ export function describeRelationship(
   return {
     at,
     label: isExport(workspace) && isDefault ? "" : label,
-    ...(tags.includes(displayOnlyTag) ? { isDisplayOnly: true } : Object.keys(settings).length > 0 && { settings }),
+    ...(tags.includes(displayOnlyTag) ? { isDisplayOnly: true } : hasKeys(settings) && { settings }),
   };
 }
 

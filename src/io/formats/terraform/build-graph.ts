@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { definedFields, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, hasKeys, keyBy, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
@@ -109,7 +109,7 @@ export function buildGraph(references: References): ImportedGraph {
       hints: unique([kind !== "cache" && sizes.hosting ? hints : [], product, engine, hints].flat()).filter(Boolean),
       ...(isScheduled && { schedule: { text: read.text("schedule_expression schedule") ?? "", isPaused } }),
       sizes: { ...program.sizes, ...sizes },
-      ...(Object.keys(settings).length > 0 && { settings }),
+      ...(hasKeys(settings) && { settings }),
       ...definedFields({ parent, skipped, guess: resource.guess, kindGuess: program.kindGuess, at: resource.at }),
       ...definedFields({ entryPoint: isWorker(component) ? undefined : exposure, unread: program.unread }),
     };
@@ -231,7 +231,7 @@ function toConnection(
   return {
     ...endsOf(source, target),
     evidence,
-    ...(Object.keys(settings).length > 0 && { settings }),
+    ...(hasKeys(settings) && { settings }),
     ...(isGuess && { guess: reason }),
     ...(role === "administration" && { skipped: "Only SSH or remote desktop is allowed" }),
     ...(role === "replication" && { settings: { mode: "replication" } }),

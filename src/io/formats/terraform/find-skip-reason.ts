@@ -1,3 +1,4 @@
+import { lookUpAll } from "#src/core/util/collections.ts";
 import type { Link } from "./find-links.ts";
 import type { Component, FoldedResources } from "./fold-resources.ts";
 import { sets, textOf } from "./resource.ts";
@@ -27,7 +28,7 @@ export function findSkipReason(
     /permissions|dependencies/.test(evidence) || /_instance$|launch_|template/.test(via.type);
   const [name, users] = [`${resource.address} ${textOf([resource], "bucket", "name")}`, folded.neighborsOf(resource)];
   if (/object-storage|pub-sub/.test(type.kind) && calls.length === 0 && callers.every(isWeak)) {
-    const uses = users.flatMap((user) => folded.references.get(user) ?? []).filter(({ target }) => target === resource);
+    const uses = lookUpAll(folded.references, users).filter(({ target }) => target === resource);
     const isTooling =
       uses.some(({ path }) => toolingPath.test(path ?? "")) || users.some((user) => toolingType.test(user.type));
     if (toolingName.test(name) || (isTooling && callers.length === 0)) return "Only used for deployment or monitoring";

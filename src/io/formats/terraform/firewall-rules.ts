@@ -1,4 +1,4 @@
-import { appendTo, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import type { Links } from "./find-links.ts";
 import type { Component, FoldedResources } from "./fold-resources.ts";
@@ -33,7 +33,7 @@ const isRule = ({ type }: Resource): boolean =>
 /** Adds the connections that firewall rules allow, and returns the components that take web traffic from anywhere. */
 export function addFirewallLinks(folded: FoldedResources, links: Links): ReadonlySet<Component> {
   const members = findMembers(folded);
-  const membersOf = (keys: readonly (Resource | string)[]) => unique(keys.flatMap((key) => members.get(key) ?? []));
+  const membersOf = (keys: readonly (Resource | string)[]) => unique(lookUpAll(members, keys));
   const exposed = new Set<Component>();
   for (const resource of folded.references.keys()) {
     const rules = isGroup(resource)
@@ -88,9 +88,7 @@ function findMembers({
           references.get(each)?.some(({ target }) => target.type === "aws_ecs_cluster") ||
           neighborsOf(each).some(({ type }) => /^aws_ecs_(?:cluster|capacity_provider)$/.test(type)),
       );
-    const groups = resources
-      .flatMap((resource) => references.get(resource) ?? [])
-      .filter(({ target }) => isGroup(target));
+    const groups = lookUpAll(references, resources).filter(({ target }) => isGroup(target));
     const explicit = groups.filter(({ path }) => path !== null);
     const tags = resources.flatMap((resource) => [
       ...valuesOf(resource, "tags"),

@@ -1,4 +1,4 @@
-import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { callPath } from "./find-references.ts";
 import type { Reference, References, Resource } from "./resource.ts";
 import { type ComponentType, findResourceType, type ResourceType } from "./resource-types.ts";
@@ -74,7 +74,7 @@ export function foldResources(resources: readonly Resource[], references: Refere
   const neighborsInModule = ({ modulePrefix }: Resource, { tier, depth }: ResourceType): readonly Resource[] => {
     const others =
       modulePrefix === "" || depth === 0 ? [] : (byModule.get(`${modulePrefix} ${tier}`) ?? []).slice(0, maxOwners);
-    return new Set(others.flatMap((other) => owners.get(other) ?? [])).size === 1 ? others : [];
+    return new Set(lookUpAll(owners, others)).size === 1 ? others : [];
   };
   for (const resource of resources.toSorted(ascending((item) => typeOf(item)?.depth ?? 0))) {
     const type = typeOf(resource);
@@ -82,7 +82,7 @@ export function foldResources(resources: readonly Resource[], references: Refere
     const { component, foldsInto, tier } = type;
     const neighbors = byAttribute.get(resource) ?? byDependency.get(resource) ?? neighborsInModule(resource, type);
     const users = neighbors.filter((neighbor) => foldsInto?.test(neighbor.type) ?? true);
-    const served = unique(users.flatMap((user) => owners.get(user) ?? [])).slice(0, maxOwners);
+    const served = unique(lookUpAll(owners, users)).slice(0, maxOwners);
     for (const { resources: parts } of served) parts.push(resource);
     appendTo(byModule, `${resource.modulePrefix} ${tier}`, resource);
     const isComponent = component !== undefined && served.length === 0;

@@ -1,3 +1,5 @@
+import { ascending } from "#src/core/util/collections.ts";
+
 export interface Interval {
   readonly startMs: number;
   readonly endMs: number;
@@ -6,7 +8,7 @@ export interface Interval {
 /** Returns the time that at least one interval covers. */
 export function coveredMs(intervals: readonly Interval[]): number {
   let [total, reachedMs] = [0, Number.NEGATIVE_INFINITY];
-  for (const { startMs, endMs } of intervals.toSorted((a, b) => a.startMs - b.startMs)) {
+  for (const { startMs, endMs } of intervals.toSorted(ascending(({ startMs }) => startMs))) {
     total += Math.max(0, endMs - Math.max(startMs, reachedMs));
     reachedMs = Math.max(reachedMs, endMs);
   }

@@ -1,4 +1,4 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, lookUpAll } from "#src/core/util/collections.ts";
 import { messagingStepOf } from "./operations.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 
@@ -54,7 +54,7 @@ function deduplicate(spans: readonly Span[]): { nodes: SpanNode[]; byId: Readonl
 function findParent({ span }: SpanNode, byId: ReadonlyMap<string, SpanNode>): SpanNode | null {
   const parent = span.parentId === span.id ? undefined : byId.get(span.parentId ?? "");
   if (parent !== undefined && (span.kind !== "consumer" || parent.span.service !== span.service)) return parent;
-  const linked = span.linkedIds.flatMap((id) => byId.get(id) ?? []);
+  const linked = lookUpAll(byId, span.linkedIds);
   const producer = linked.find((other) => other.span.kind === "producer" || span.kind === "consumer");
   return parent?.span.kind === "producer" ? parent : (producer ?? parent ?? null);
 }

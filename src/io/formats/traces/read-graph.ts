@@ -1,4 +1,4 @@
-import { addTo, definedFields, getOrCreate, sum } from "#src/core/util/collections.ts";
+import { addTo, definedFields, getOrCreate, maxOf, sum } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";
@@ -77,7 +77,7 @@ function graphFromDependencies(
   });
   const connections = [...services].flatMap(([name, { incomingCalls, callCounts }]) => {
     // The list doesn't count the requests to an entry point, so assume one call per request to its busiest target.
-    const requests = incomingCalls || [...callCounts.values()].reduce((max, count) => Math.max(max, count), 0);
+    const requests = incomingCalls || maxOf([...callCounts.values()], (count) => count, 0);
     return [...callCounts].map(([child, count]) => ({
       key: `${serviceKey(name)} -> ${serviceKey(child)}`,
       source: serviceKey(name),

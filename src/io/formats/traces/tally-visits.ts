@@ -1,4 +1,4 @@
-import { addTo, appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo, appendTo, ascending, getOrCreate } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import type { TracedJourney } from "./group-journeys.ts";
@@ -94,7 +94,7 @@ function tallyCalls(
   tallyOf: (component: TracedComponent) => ComponentTally,
 ): void {
   const callsByConnection = new Map<ConnectionTally, Call[]>();
-  for (const call of visit.calls.toSorted((a, b) => a.startMs - b.startMs)) {
+  for (const call of visit.calls.toSorted(ascending(({ startMs }) => startMs))) {
     const { component, span } = call.target;
     const connection = getOrCreate(outgoing, component, () => createConnection(tallyOf(component), span.at));
     appendTo(callsByConnection, connection, call);

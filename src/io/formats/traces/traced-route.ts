@@ -1,5 +1,5 @@
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import { groupParallel, roundMeasurement } from "./measured-settings.ts";
 import { operationName, verbOf } from "./operations.ts";
@@ -55,10 +55,7 @@ function stepsOf(visits: readonly Visit[]): readonly Step[] {
     }
   }
   for (const { calls } of visits) {
-    const used = groupBy(
-      calls.toSorted((a, b) => a.startMs - b.startMs),
-      (call) => stepOf.get(call),
-    );
+    const used = groupBy(calls.toSorted(ascending(({ startMs }) => startMs)), (call) => stepOf.get(call));
     recordOrder([...used].flatMap(([step, own]) => (step === undefined ? [] : [[step, own] as const])));
   }
   return unique(stepOf.values());

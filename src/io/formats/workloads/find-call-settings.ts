@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { catalog } from "#library/catalog.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
-import { addTo, definedFields, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, ascending, definedFields, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { indexBy } from "./collections.ts";
 import type { Backend, Workload } from "./workload.ts";
@@ -73,6 +73,6 @@ function findShares(backends: readonly Backend[]): Map<Workload, number> {
 function findTargetGroups(backends: readonly Backend[]): ReadonlyMap<Workload, string> {
   const groups = [...indexBy(backends, ({ targetGroup }) => (targetGroup === undefined ? [] : [targetGroup]))]
     .map(([name, group]) => ({ name: name.slice(0, 100), workloads: unique(group.map(({ target }) => target)) }))
-    .sort((first, second) => first.workloads.length - second.workloads.length);
+    .sort(ascending(({ workloads }) => workloads.length));
   return new Map(groups.flatMap(({ name, workloads }) => workloads.map((workload) => [workload, name] as const)));
 }

@@ -1,4 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, maxOf } from "#src/core/util/collections.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import { parseDurationMs } from "./quantities.ts";
 import type { Member } from "./workload-graph.ts";
@@ -44,8 +44,7 @@ const servers: readonly Server[] = [
 export const startsServer = (command: string): boolean => servers.some(({ program }) => program.test(command));
 
 /** Parses a count, or the larger end of a range such as Puma's "0:16" or Celery's "10,3". */
-const parseLargest = (text: string): number | undefined =>
-  parseCount(String(Math.max(...text.split(/[:,]/, 2).map(Number))));
+const parseLargest = (text: string): number | undefined => parseCount(String(maxOf(text.split(/[:,]/, 2), Number)));
 
 /** Reads the processes and threads of an application. If it sets neither, the product's defaults apply. */
 export function readWorkers(

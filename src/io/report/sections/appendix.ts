@@ -1,5 +1,5 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { setInDesign, settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
@@ -38,7 +38,7 @@ export function assumptionAppendix({ design, catalog, report }: ReportContext): 
       all
         .filter(({ isDefault }) => isDefault === wantsDefaults)
         .map(({ setting, value, source }) => {
-          const title = setting.slice(`${node.name ?? node.id}: `.length);
+          const title = setting.slice(`${recordName(node)}: `.length);
           return `${title}: ${value}${source === setInDesign ? "" : `\u00a0[${footnoteOf(source)}]`}`;
         })
         .join(" · "),

@@ -12,6 +12,7 @@ import {
   likelyRangeDefinition,
 } from "#src/core/metrics/text/likely-text.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type Blocks, caption, firstItems, heading, list, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -21,7 +22,7 @@ export function assumptionSection(context: ReportContext, limit: RowLimit): Bloc
   const { design, report, likely, verdictChanges = {}, scalingPlan } = context;
   if (report.journeys.length === 0) return [];
   const guesses = groupGuesses(reportGuesses(design, report, verdictChanges)).rows.toSorted(
-    (a, b) => Number(b.changesVerdict) - Number(a.changesVerdict),
+    descending(({ changesVerdict }) => Number(changesVerdict)),
   );
   const shownGuesses = guesses.slice(0, limit(5));
   const otherCount = guesses.length - shownGuesses.length;

@@ -11,7 +11,7 @@ import {
   formatTotalCost,
 } from "#src/core/metrics/cost-text.ts";
 import { doubledCostDigits, formatCostProduct } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { descending, sumBy } from "#src/core/util/collections.ts";
+import { descending, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable, text, titledList } from "../document.ts";
@@ -30,7 +30,7 @@ function costGroups({ design, report }: Pick<ReportContext, "design" | "report">
     const mostly = costsByResource({ cost: { lines } }).find(
       (each) => each.resource !== null && each.monthlyCost > monthlyCost / 2,
     );
-    const driver = [inSentence(mostly?.title ?? ""), main && formatCostProduct(main)].filter(Boolean).join(": ");
+    const driver = joinNonEmpty([inSentence(mostly?.title ?? ""), main && formatCostProduct(main)], ": ");
     return { id, name, kind: design.nodes.get(id)?.kind, monthlyCost, driver };
   });
   return groupIdenticalNodes(rows)

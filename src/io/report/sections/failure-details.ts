@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import { describeConsequence, formatOutageName } from "#src/core/what-if/format-what-if.ts";
@@ -22,7 +23,7 @@ export function failureAppendix(context: ReportContext): Blocks {
     .filter(({ verdict }) => verdict !== "fine");
   const worst = userVisible.slice(0, maxDrills);
   const answered = whatIf.consequences.filter(
-    (consequence) => !worst.includes(consequence) && Object.keys(userDrillAnswers(design, consequence)).length > 0,
+    (consequence) => !worst.includes(consequence) && hasKeys(userDrillAnswers(design, consequence)),
   );
   return [
     ...[...worst, ...answered].flatMap((consequence) => drillBlocks(context, buildDrill(context, consequence))),

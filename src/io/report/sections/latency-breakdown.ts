@@ -103,7 +103,7 @@ function splitLatency({ design }: ReportContext, { breakdown, flow }: JourneyRep
   const times = [
     ...groupIdenticalNodes(nodeTimes).map(({ name, count, row }) => ({ name, ms: count * row.ms })),
     network,
-  ].sort((a, b) => b.ms - a.ms);
+  ].sort(descending(({ ms }) => ms));
   const totalMs = sumBy(times, ({ ms }) => ms);
   if (totalMs === 0) return [];
   const named = times.slice(0, maxSegments).filter(({ ms }) => ms / totalMs >= minFraction);

@@ -7,7 +7,7 @@ import {
   type StepText,
 } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizeRange } from "#src/core/planning/scaling/scaling-plan.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { inSentence, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, list, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -107,7 +107,7 @@ function stepRow(step: ScalingStep, { title, sizes, ...text }: StepText, limit: 
   const note = [also && `Also ${also}.`, sizes.length > 0 && `${scales}${sizes.slice(0, limit(3)).join("; ")}.`];
   return [
     { text: text.loadRange, note: text.date ?? "" },
-    { text: main?.title ?? title, isStrong: true, note: note.filter(Boolean).join(" ") },
+    { text: main?.title ?? title, isStrong: true, note: joinNonEmpty(note, " ") },
     { text: text.bottleneck ?? "", note: main?.moves[0]?.tradeOff ?? "" },
     text.cost?.replace("/month", "") ?? NO_VALUE,
     text.p99 ?? NO_VALUE,

@@ -4,6 +4,7 @@ import { setPrices, setRequirements } from "#src/core/design/commands/design-com
 import type { Settings } from "#src/core/design/document.ts";
 import { priceListNames } from "#src/core/design/prices.ts";
 import { defaultRequirements, requirementFields } from "#src/core/design/requirements.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Draft } from "../design-draft.ts";
@@ -34,7 +35,7 @@ export function isAboutDesign(
   { name, isQuoted, typeText }: Pick<ParsedNode, "name" | "isQuoted" | "typeText">,
   { facts, ...others }: Amounts,
 ): boolean {
-  if (facts === undefined || isQuoted || typeText !== undefined || Object.keys(others).length > 0) return false;
+  if (facts === undefined || isQuoted || typeText !== undefined || hasKeys(others)) return false;
   return (
     /^design$/i.test(name) ||
     (name === "" && facts.every(({ key }) => ["zones", "multiZone", "discount"].includes(key)))

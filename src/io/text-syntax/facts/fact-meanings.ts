@@ -6,7 +6,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { readPair } from "./setting-pairs.ts";
@@ -181,9 +181,7 @@ export function interpretFacts(
     first: (...keys) => keys.find((key) => kind.form.some(({ name }) => name === key)) ?? "",
     numberOf: (key) => Number(facts.find((fact) => fact.key === key)?.value) || undefined,
   };
-  const phrases = facts.filter(
-    (fact) => !fact.isPair && Object.keys(callFactsOf({ facts: [fact] }, kind.id)).length === 0,
-  );
+  const phrases = facts.filter((fact) => !fact.isPair && !hasKeys(callFactsOf({ facts: [fact] }, kind.id)));
   for (const { key, value, text, at = amounts.at } of phrases.toSorted(
     ascending(({ key }) => Number(key in modifiers)),
   )) {

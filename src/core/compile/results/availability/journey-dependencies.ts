@@ -8,7 +8,7 @@ import { containersOf, type ResolvedNode } from "#src/core/compile/resolve/resol
 import { zoneOfUnit } from "#src/core/compile/resolve/zone-placement.ts";
 import { partitionCount } from "#src/core/component-api/partitioning.ts";
 import { calleesFirst } from "#src/core/engine/flow/callees-first.ts";
-import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, firstSyncCallOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { CallSite, Program, RouteOption, Routine } from "#src/core/engine/model/analysis-model.ts";
 import { type Dependency, DependencyGraph } from "#src/core/engine/reliability/dependency.ts";
 import { RequestFailures } from "#src/core/engine/reliability/request-failures.ts";
@@ -228,14 +228,6 @@ class DependencyBuilder {
       edge === null && operation !== "write" && this.compiled.resolved.nodes[node]?.expectations.servesStale === true
     );
   }
-}
-
-function firstSyncCallOf(program: Program): number | undefined {
-  let first: number | undefined;
-  forEachStep(program, (step) => {
-    first ??= callsOf(step).find(({ isSync }) => isSync)?.call;
-  });
-  return first;
 }
 
 /** A call to a partitioned node at which one request can need several shards. */

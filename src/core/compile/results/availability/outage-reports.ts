@@ -9,7 +9,7 @@ import type {
   JourneyOutageReport,
   OutageReport,
 } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, minOf, sumBy } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { hoursPerYear } from "#src/core/util/time-units.ts";
 import { nodeFailures, withExtraUnit } from "./failure-components.ts";
@@ -129,7 +129,7 @@ function cutSetsOf(
       ...(failedFraction !== undefined && { failedFraction }),
       shareOfDowntime: (probability * (failedFraction ?? 1)) / total,
     });
-    cutSets.sort((first, second) => second.shareOfDowntime - first.shareOfDowntime);
+    cutSets.sort(descending(({ shareOfDowntime }) => shareOfDowntime));
   }
   return cutSets.slice(0, maxCutSets);
 }
@@ -206,7 +206,7 @@ export function improvementsOf({ overall: outcome, resolved, components }: Desig
   return resolved.nodes
     .flatMap((node): readonly Improvement[] => {
       const sources = [node.index, components[node.index]?.largerQuorum?.index].filter((each) => each !== undefined);
-      const birnbaum = Math.min(...sources.map((source) => overall.birnbaum(source)));
+      const birnbaum = minOf(sources, (source) => overall.birnbaum(source));
       const currentUnavailability = sumBy(sources, (source) => components[source]?.unavailability ?? 0);
       if (birnbaum === 0 || currentUnavailability === 0 || currentUnavailability === 1) return [];
       const upgrade = withExtraUnit(resolved, node);
@@ -230,6 +230,6 @@ export function improvementsOf({ overall: outcome, resolved, components }: Desig
             },
           ];
     })
-    .sort((first, second) => second.downtimeSavedMinutesPerYear - first.downtimeSavedMinutesPerYear)
+    .sort(descending(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear))
     .slice(0, maxImprovements);
 }

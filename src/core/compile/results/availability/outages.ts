@@ -3,7 +3,7 @@ import type { ProbabilityRange } from "#src/core/engine/reliability/availability
 import { noImpactStructure } from "#src/core/engine/reliability/dependency.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import type { DesignOutageReport, JourneyOutageReport } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail } from "#src/core/util/result.ts";
 import { type JourneyDependency, journeyDependencies } from "./journey-dependencies.ts";
@@ -135,7 +135,7 @@ function detailsOf(
 
 /** Combined unavailability is at least that of the worst journey, and at most the sum over all journeys. */
 function combinedBounds(journeys: readonly ProbabilityRange[]): SystemOutcome {
-  const low = journeys.reduce((max, range) => Math.max(max, range.low), 0);
+  const low = maxOf(journeys, (range) => range.low, 0);
   const sum = sumBy(journeys, ({ high }) => high);
   return fail({ code: "too-large", maxNodes: 0, unavailability: { low, high: Math.min(1, sum) } });
 }

@@ -5,7 +5,7 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { commonFailures, withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import { type FailureMetrics, inSeries } from "#src/core/engine/reliability/repairable-units.ts";
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { failureComponentOf, type KeyScope, nodeFailures, unitReliabilityOf } from "./failure-components.ts";
 import { type OutageComponent, type ReplicaFailover, replicasUnderSla } from "./replica-failovers.ts";
 
@@ -49,10 +49,10 @@ export function findRedundancyGroups(
     for (const node of group) groupOf.set(node, group);
   }
   const groups = unique(groupOf.values()).map((group) => {
-    const nodes = [...group].sort((one, other) => one.index - other.index);
-    const commonCause = nodes
-      .flatMap((node) => shared.get(node) ?? [])
-      .reduce((best, metrics) => (metrics.unavailability < best.unavailability ? metrics : best));
+    const nodes = [...group].sort(ascending(({ index }) => index));
+    const commonCause = lookUpAll(shared, nodes).reduce((best, metrics) =>
+      metrics.unavailability < best.unavailability ? metrics : best,
+    );
     return { nodes, commonCause };
   });
   return [...clusters, ...groups];

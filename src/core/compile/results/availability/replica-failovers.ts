@@ -1,6 +1,11 @@
 import { distanceOf } from "#src/core/compile/resolve/network-distance.ts";
 import type { Operation } from "#src/core/compile/resolve/read-write-operations.ts";
-import { containersOf, type ResolvedDesign, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import {
+  containersOf,
+  nodeIndexOf,
+  type ResolvedDesign,
+  type ResolvedNode,
+} from "#src/core/compile/resolve/resolved-design.ts";
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { eitherDown, type FailureMetrics, failoverMetrics } from "#src/core/engine/reliability/repairable-units.ts";
@@ -96,7 +101,7 @@ export function withReplicaFailovers(
     const zones = zoneSharesOf(resolved, node);
     const { units, failover } = nodeFailures(node.kind, node.rawSettings, scope, zones);
     const containerFailures = containersOf(resolved.design.nodes, node.node)
-      .flatMap(({ id }) => nodes[resolved.nodeById.get(id)?.index ?? -1] ?? [])
+      .flatMap(({ id }) => nodes[nodeIndexOf(resolved, id)] ?? [])
       .reduce<FailureMetrics>(
         eitherDown,
         (zones.length === 1 ? zones[0] : undefined) ?? { unavailability: 0, failuresPerHour: 0 },

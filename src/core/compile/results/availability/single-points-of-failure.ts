@@ -3,7 +3,7 @@ import { hasMultiplePartitions, isBackedCache, splitByFailure } from "#src/core/
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { failsAsWhole } from "#src/core/compile/resolve/zone-placement.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, sumBy, unique } from "#src/core/util/collections.ts";
 import type { JourneyDependency } from "./journey-dependencies.ts";
 
 /** A node where the failure of one instance fails requests until it's repaired. */
@@ -25,7 +25,7 @@ export function singlePointsOfFailure(
     const needed = failures
       .components()
       .flatMap((index) => resolved.nodes[index] ?? resolved.nodeById.get(components[index]?.id ?? "") ?? []);
-    for (const node of unique(needed).toSorted((first, second) => first.index - second.index)) {
+    for (const node of unique(needed).toSorted(ascending(({ index }) => index))) {
       if (node.kind.role === "source" || state.down.has(node.node.id)) continue;
       // An empty zone only names one that a zone count implies, and the zone outage rule reports those.
       if (node.kind.isContainer && !resolved.nodes.some((other) => other.node.parent === node.node.id)) continue;

@@ -5,6 +5,7 @@ import { internalNetworkMs } from "#src/core/compile/resolve/zone-placement.ts";
 import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { missProbability, quorumsOverlap } from "#src/core/engine/replication/quorum-overlap.ts";
 import { staleProbabilities } from "#src/core/engine/replication/quorum-staleness.ts";
@@ -82,18 +83,12 @@ function quorumAt(compiled: CompiledDesign, solution: Solution, node: ResolvedNo
   };
 }
 
-const overlappingQuorums: Accuracy = {
-  kind: "exact",
-  model: "Overlapping quorums",
-  source: "Gifford 1979",
-  typicalErrorPercent: null,
-};
-const boundedStaleness: Accuracy = {
-  kind: "approximation",
-  model: "Probabilistically bounded staleness (WARS), integrated",
-  source: "Bailis et al. 2012, section 4",
-  typicalErrorPercent: 1,
-};
+const overlappingQuorums: Accuracy = exact("Overlapping quorums", "Gifford 1979");
+const boundedStaleness: Accuracy = approximation(
+  "Probabilistically bounded staleness (WARS), integrated",
+  "Bailis et al. 2012, section 4",
+  1,
+);
 
 function autoscalingAt(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): AutoscalingReport | null {
   const scaling = node.serving?.autoscaling;

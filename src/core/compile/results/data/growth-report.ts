@@ -13,6 +13,7 @@ import {
 } from "#src/core/engine/sizing/storage-growth.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { type OperationRates, operationRates } from "../operation-rates.ts";
@@ -51,7 +52,7 @@ export function growthReport(
       ...report,
       bytesAtHorizon: growth === null ? null : finiteOrNull(storedAfter(growth, horizonDays)),
     })),
-    limits: limits.sort((first, second) => first.warnAfterDays - second.warnAfterDays),
+    limits: limits.sort(ascending(({ warnAfterDays }) => warnAfterDays)),
   };
 }
 

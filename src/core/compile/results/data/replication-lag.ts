@@ -9,6 +9,7 @@ import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { Routine, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
@@ -142,18 +143,12 @@ function percentilesOf(distribution: LatencyDistribution): Percentiles {
   return { mean: distribution.meanMs, p50, p90, p95, p99, p999 };
 }
 
-const asyncExactness: Accuracy = {
-  kind: "approximation",
-  model: "Network time plus apply time, with Poisson writes",
-  source: "Bailis et al. 2012, section 3; the replica's queueing and service time distributions",
-  typicalErrorPercent: null,
-};
-const syncExactness: Accuracy = {
-  kind: "exact",
-  model: "A write completes after the replica applies it",
-  source: "Definition",
-  typicalErrorPercent: null,
-};
+const asyncExactness: Accuracy = approximation(
+  "Network time plus apply time, with Poisson writes",
+  "Bailis et al. 2012, section 3; the replica's queueing and service time distributions",
+  null,
+);
+const syncExactness: Accuracy = exact("A write completes after the replica applies it", "Definition");
 
 /**
  * Returns the time for one replica instance to apply a write. This determines staleness, because a read uses one

@@ -52,7 +52,7 @@ export function shardReports(context: ShardContext, primary: ResolvedNode, shard
       utilization,
       replicas: replicaCount,
       replicaUtilization,
-      replicationLagMs: knownLags.length === 0 || knownLags.includes(null) ? null : Math.max(...knownLags.map(Number)),
+      replicationLagMs: knownLags.length === 0 || knownLags.includes(null) ? null : maxOf(knownLags, Number),
       failoverMs: failover === null ? null : failover.detectionMs + failover.promotionMs,
       monthlyCost: costs.length === 0 ? null : sum(costs) / shards,
     });
@@ -77,14 +77,14 @@ function shardUtilizations(
   const failed = compiled.state.failedInstances?.get(node.node.id) ?? 0;
   const stationFractions = compiled.model.stations[compiled.stationOfNode[node.index] ?? -1]?.queueFractions;
   const shares = normalize(stationFractions ?? new Array<number>(instancesOf(node) - failed).fill(1));
-  const largest = shares.reduce((max, share) => Math.max(max, share), 0);
+  const largest = maxOf(shares, (share) => share, 0);
   // A zone outage that takes one of several replicas from each shard leaves all shards up.
   const loss = compiled.state.zoneLosses?.get(node.node.id);
   if (loss !== undefined && loss.replicasLost > 0 && !loss.isStopped) return new Array<number>(shards).fill(busiest);
   const size = instancesOf(node) / shards;
   return Array.from({ length: shards }, (_, shard) => {
     const up = shares.slice(Math.max(0, shard * size - failed), Math.max(0, (shard + 1) * size - failed));
-    return up.length === 0 ? null : (busiest * up.reduce((max, share) => Math.max(max, share), 0)) / largest;
+    return up.length === 0 ? null : (busiest * maxOf(up, (share) => share, 0)) / largest;
   });
 }
 

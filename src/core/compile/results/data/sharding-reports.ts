@@ -7,7 +7,7 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { movedByModulo, movedOnRing } from "#src/core/engine/sizing/key-rebalancing.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import type { OperationRates } from "../operation-rates.ts";
 import { residenceDistribution } from "../residence-distribution.ts";
 import { stationResultOf } from "../solved-design.ts";
@@ -73,7 +73,7 @@ function reportShardSet(context: ShardContext, rates: OperationRates, shardSet: 
     Math.max(utilization ?? 0, replicaUtilization ?? 0),
   );
   const meanUtilization = sumBy(perShard, ({ count }, index) => count * (loads[index] ?? 0)) / shards;
-  const hottestUtilization = loads.reduce((max, load) => Math.max(max, load), 0);
+  const hottestUtilization = maxOf(loads, (load) => load, 0);
   const key = targets
     .map(({ settings }) => settings["shardKey"])
     .find((label) => typeof label === "string" && label !== "");

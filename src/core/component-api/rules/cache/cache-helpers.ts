@@ -1,5 +1,5 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { callRateOf, lookupsOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
@@ -35,6 +35,6 @@ export function hottestKeyFractionOf(
   if (computed !== null || keys === null) return computed;
   return getOrCreate(hottestKeyCache, settings, () => {
     const classes = zipfDemand(keys, skew);
-    return Math.max(...classes.map(({ rate }) => rate)) / sumBy(classes, (each) => each.keys * each.rate);
+    return maxOf(classes, ({ rate }) => rate) / sumBy(classes, (each) => each.keys * each.rate);
   });
 }

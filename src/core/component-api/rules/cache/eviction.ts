@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { type ContentSettings, hitRatioOf } from "../../cached-content.ts";
 import { storedBytes } from "../../memory-layout.ts";
@@ -34,7 +34,7 @@ export const evictionRule: FailureRule<SizedCache> = {
     if (achievable >= cache.hitRatio - tolerance) return null;
     const enoughBytes = roundUpToNice(neededBytes);
     const factor = (1 - achievable) / (1 - cache.hitRatio);
-    const maxOriginUtilization = Math.max(0, ...callsOnMiss(node).map(({ to }) => to.metrics.offeredUtilization));
+    const maxOriginUtilization = maxOf(callsOnMiss(node), ({ to }) => to.metrics.offeredUtilization, 0);
     return {
       title: `${node.name} has too little memory for a hit ratio of ${formatPercent(cache.hitRatio)}`,
       budgetImpact: fails(maxOriginUtilization === 0 ? 0 : minutesAboveLoad(1 / (maxOriginUtilization * factor))),

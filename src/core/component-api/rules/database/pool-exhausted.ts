@@ -1,6 +1,6 @@
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
 import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { insertPooler } from "../../insert-pooler.ts";
 import {
@@ -67,7 +67,7 @@ function connectionLimitFix(node: NodeFacts, { nodes }: DesignFacts, limit: numb
   const usable = Math.floor(limit * poolWarningUtilization);
   const poolers = pooledCallsTo(node).filter(({ from }) => isPooler(from));
   if (poolers.length === 0) {
-    const edges = node.callers.filter(({ mode }) => mode !== "replication").map(({ id }) => id);
+    const edges = idsOf(node.callers.filter(({ mode }) => mode !== "replication"));
     const isIdTaken = (id: string) => nodes.some((other) => [other, ...other.callees].some((item) => item.id === id));
     const busy = busyConnections(node.callers);
     // Each of the two instances can handle the load alone and keep the database's cores busy.

@@ -1,3 +1,4 @@
+import { minOf } from "#src/core/util/collections.ts";
 import { isActiveSyncCall } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
@@ -24,9 +25,7 @@ export const hasBreaker = ({ calls }: CallPath): boolean => calls.some(({ hasCir
 
 /** Returns the caller's maximum wait across all attempts, or infinity if there's no timeout. */
 export function maxPathWaitMs({ calls }: CallPath): number {
-  return Math.min(
-    ...calls.map(({ timeoutMs, retries }) =>
-      timeoutMs === null ? Number.POSITIVE_INFINITY : timeoutMs * (retries + 1),
-    ),
+  return minOf(calls, ({ timeoutMs, retries }) =>
+    timeoutMs === null ? Number.POSITIVE_INFINITY : timeoutMs * (retries + 1),
   );
 }

@@ -1,4 +1,5 @@
 import { listedCalls } from "#src/core/design/route.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatAvailability } from "#src/core/util/format.ts";
 import { downtimeMinutes } from "../failure-impact.ts";
 import type { Finding } from "../failure-rule.ts";
@@ -37,7 +38,7 @@ const fallbackId = (id: string): string => `${id.slice(-55)}-fallback`;
  */
 function canHaveOwnFallback({ id, from }: CallFacts): boolean {
   return [from.callees, ...from.visits.map(({ journey }) => from.calleesFor(journey.id))].every((calls) => {
-    const order = calls.find((call) => call.id === id)?.order;
+    const order = findById(calls, id)?.order;
     return calls.every((other) => other.id === id || (from.role === "server" && other.order !== order));
   });
 }
@@ -46,7 +47,7 @@ function canHaveOwnFallback({ id, from }: CallFacts): boolean {
 function routedCounts(from: NodeFacts, edgeId: string): { readonly calls?: Readonly<Record<string, number>> } {
   if (from.visits.every(({ journey }) => listedCalls(journey.definition, from.id) === null)) return {};
   const counts = from.visits.flatMap(({ journey }) => {
-    const calls = from.calleesFor(journey.id).find(({ id }) => id === edgeId)?.calls;
+    const calls = findById(from.calleesFor(journey.id), edgeId)?.calls;
     return calls === undefined
       ? []
       : [[journey.id, typeof calls === "number" ? calls : (calls[journey.id] ?? 0)] as const];

@@ -1,3 +1,4 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import type { SimulationPlan, TimedEffect } from "../plan.ts";
 import type { Collapse, ReplicationTimeSeries, SeriesRecord } from "../replication-record.ts";
 
@@ -20,7 +21,7 @@ const MIN_TIMEOUTS = 30;
  */
 export function findCollapse(plan: SimulationPlan, { series }: ReplicationTimeSeries): Collapse | null {
   const { intervalMs, intervals } = series;
-  const faultsEndMs = plan.timeline.reduce((last, effect) => Math.max(last, faultEndMs(effect)), 0);
+  const faultsEndMs = maxOf(plan.timeline, (effect) => faultEndMs(effect), 0);
   let first: Collapse | null = null;
   for (const [edge, durationMs] of retriedCallDurations(plan)) {
     const onset = findOnset(series, edge);

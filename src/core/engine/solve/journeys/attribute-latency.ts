@@ -1,5 +1,5 @@
 import { ProgramFlow, skipProbability } from "#src/core/engine/flow/program-flow.ts";
-import { callsOf, childSteps, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { childSteps, firstSyncCallOf } from "#src/core/engine/flow/program-walk.ts";
 import { solveLoop } from "#src/core/engine/flow/visit-ratios.ts";
 import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { criticalPathFractions, type ParallelBranch } from "#src/core/engine/latency/critical-path-fractions.ts";
@@ -108,19 +108,11 @@ function calleeWeight({ runs, counted, calleeFraction, isVisit }: CallTime): Wei
   return { runs: isVisit ? runs : 0, counted: counted * calleeFraction };
 }
 
-function firstCallOf(program: Program): number | undefined {
-  let first: number | undefined;
-  forEachStep(program, (step) => {
-    first ??= callsOf(step).find(({ isSync }) => isSync)?.call;
-  });
-  return first;
-}
-
 /** Returns a handler's node. For a handler that models a connection, returns the node at the other end. */
 function targetNodeOf(prepared: PreparedModel, index: number): number {
   const routine = prepared.model.routines[index];
   if (routine === undefined) return -1;
-  const site = routine.edge === null ? undefined : prepared.model.calls[firstCallOf(routine.program) ?? -1];
+  const site = routine.edge === null ? undefined : prepared.model.calls[firstSyncCallOf(routine.program) ?? -1];
   return site === undefined ? routine.node : targetNodeOf(prepared, site.routine);
 }
 
@@ -162,7 +154,7 @@ function splitHandler({ model }: PreparedModel, { evaluation, conditions }: Solv
   }
 
   function collectParallel(program: Program & { readonly op: "parallel" }, weight: Weight): void {
-    if (firstCallOf(program) === undefined) return;
+    if (firstSyncCallOf(program) === undefined) return;
     const branches = program.branches.map((branch) => {
       const probability = 1 - skipProbability(branch);
       const step = probability < 1 && branch.op === "repeat" ? branch.step : branch;
@@ -184,7 +176,7 @@ function splitHandler({ model }: PreparedModel, { evaluation, conditions }: Solv
     const fraction = second === 0 ? 0 : second / (direct + second);
     collect(program.attempt, scaled(weight, 1 - fraction));
     collect(program.otherwise, scaled(weight, fraction));
-    const call = fraction === 0 ? -1 : (firstCallOf(program.attempt) ?? -1);
+    const call = fraction === 0 ? -1 : (firstSyncCallOf(program.attempt) ?? -1);
     const site = model.calls[call];
     if (site === undefined) return;
     const overheadMs = evaluation.outcomeOf(program.attempt, routine).failureDistribution?.meanMs ?? 0;

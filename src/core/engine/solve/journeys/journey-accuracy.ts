@@ -1,4 +1,4 @@
-import { callsOf, forEachStep, isFork } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, forEachStep, isFork, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { addTo, appendTo } from "#src/core/util/collections.ts";
@@ -147,7 +147,7 @@ function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: n
     const visits = flows.traffic.visits[routine] ?? 0;
     if (program === undefined || visits === 0) continue;
     forEachStep(program, (step) => {
-      if (step.op === "work" || step.op === "hold") {
+      if (usesStation(step)) {
         addTo(stations, step.station, 1);
         addTo(visitRates, step.station, Math.min(visits, flows.traffic.arrivalsByStep.get(step) ?? 0));
       }

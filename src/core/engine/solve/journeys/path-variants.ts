@@ -3,6 +3,7 @@ import { distributionFromPieces } from "#src/core/engine/latency/distribution-pi
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { appendTo } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { mixWeighted } from "../outcome.ts";
@@ -155,7 +156,7 @@ export function atLowResolution(distribution: LatencyDistribution | null): Laten
     varianceMs2: distribution.varianceMs2,
     pieces: distribution.pieces.map((piece) => {
       const overall = piece.smoothMeanMs / Math.sqrt(piece.smoothVarianceMs2) || 0;
-      return { ...piece, sharpness: Math.min(piece.sharpness, Math.max(LOW_SHARPNESS, overall)) };
+      return { ...piece, sharpness: clamp(overall, LOW_SHARPNESS, piece.sharpness) };
     }),
   }));
 }

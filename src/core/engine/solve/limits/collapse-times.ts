@@ -1,4 +1,4 @@
-import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { CallSite, Station } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
@@ -129,7 +129,7 @@ function findRetriedCalls(prepared: PreparedModel, station: number): readonly Re
     const own = { fraction: 0, timeoutMs: Number.POSITIVE_INFINITY };
     let threads = Number.POSITIVE_INFINITY;
     forEachStep(routine.program, (step) => {
-      if ((step.op === "work" || step.op === "hold") && step.station === station)
+      if (usesStation(step) && step.station === station)
         own.fraction +=
           Math.min(visits, unthrottled.arrivalsByStep.get(step) ?? 0) / (unthrottled.arrivals[station] ?? 1);
       const pool = step.op === "hold" ? model.stations[step.station] : undefined;

@@ -1,4 +1,4 @@
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 
@@ -19,7 +19,7 @@ export function restrictToJourneys(prepared: PreparedModel, journeys: readonly n
     };
     for (const callee of prepared.graph.callees[routine] ?? []) join(nodeOf(callee));
     forEachStep(program, (step) => {
-      if (step.op === "work" || step.op === "hold") join(model.stations[step.station]?.node);
+      if (usesStation(step)) join(model.stations[step.station]?.node);
       if (step.op === "limit") join(model.limiters[step.limiter]?.node);
     });
   });

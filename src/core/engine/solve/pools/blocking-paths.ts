@@ -1,4 +1,4 @@
-import { callsOf, childSteps } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, childSteps, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -46,7 +46,7 @@ export function findBlockingPaths(
   };
   const staysBlocked = createStaysBlockedCheck(model, loopOf);
   const walk = (program: Program, path: BlockingPath): void => {
-    if (program.op === "work" || program.op === "hold") pathsByStation[program.station]?.set(path.join(), path);
+    if (usesStation(program)) pathsByStation[program.station]?.set(path.join(), path);
     for (const { call, isSync } of callsOf(program)) {
       const site = model.calls[call];
       if (site === undefined) continue;
@@ -84,7 +84,7 @@ export function createStaysBlockedCheck(
   };
   const unloadedMs = programSum(model, { step: timeOf, networkMs: 1, join: sum, isWorstCase: true });
   const delayPerRequest = (step: Program): number => {
-    if (step.op !== "work" && step.op !== "hold") return 0;
+    if (!usesStation(step)) return 0;
     const { servers = 1, queues = 1 } = model.stations[step.station] ?? {};
     return (step.op === "work" ? step.demand.meanMs : unloadedMs(step.body)) / (servers * queues);
   };

@@ -1,4 +1,4 @@
-import { callsOf, childSteps } from "#src/core/engine/flow/program-walk.ts";
+import { callsOf, childSteps, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 
 /**
@@ -17,7 +17,7 @@ export function computePoolBounds(model: AnalysisModel, journeys: readonly numbe
     return station === undefined ? Number.POSITIVE_INFINITY : station.servers * station.queues;
   };
   const walk = (program: Program, pool: number): void => {
-    if (program.op === "work" || program.op === "hold") pools[program.station]?.set(pool, sizeOf(pool));
+    if (usesStation(program)) pools[program.station]?.set(pool, sizeOf(pool));
     const limitingPool = program.op === "hold" && sizeOf(program.station) < sizeOf(pool) ? program.station : pool;
     for (const { call, isSync } of callsOf(program)) {
       const routine = model.calls[call]?.routine;

@@ -12,6 +12,7 @@ import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { fitWaitDistribution, type WaitMoments } from "#src/core/engine/queueing/wait-distribution.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { StationState } from "../station-types.ts";
 
@@ -114,13 +115,13 @@ export function withPacedTail(
   const completionMs = serviceMs / servers;
   // The time between completions varies like the service time at one server, and is nearly exponential at many.
   const completionScv = 1 + (scv - 1) / Math.sqrt(servers);
-  const conditionalMeanMs = Math.min(wait.conditionalMeanMs, Math.max(meanMs, completions * completionMs));
+  const conditionalMeanMs = clamp(completions * completionMs, meanMs, wait.conditionalMeanMs);
   // A wait for N ≤ k completions has E[N²] ≤ k·E[N], which bounds the delay's second moment.
   const maxScv = ((completions + completionScv) * completionMs) / conditionalMeanMs - 1;
   return {
     waitProbability: meanMs / conditionalMeanMs,
     conditionalMeanMs,
-    conditionalScv: Math.min(wait.conditionalScv, Math.max(maxScv, completionScv / completions)),
+    conditionalScv: clamp(completionScv / completions, maxScv, wait.conditionalScv),
   };
 }
 

@@ -1,3 +1,4 @@
+import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { sum } from "#src/core/util/collections.ts";
@@ -26,7 +27,7 @@ export function meanTimeEstimator(
 ): (program: Program) => number {
   const join = (branches: readonly number[]): number => Math.cbrt(sum(branches.map((ms) => ms ** 3)));
   const step = (program: Program): number => {
-    if (program.op !== "work" && program.op !== "hold") return program.op === "delay" ? program.time.meanMs : 0;
+    if (!usesStation(program)) return program.op === "delay" ? program.time.meanMs : 0;
     const station = model.stations[program.station];
     const isServed = program.op === "work" && station?.isPacer !== true;
     return (isServed ? unthrottledMs(program.demand, station?.cpuQuota) : 0) + waitMs(program.station);

@@ -1,4 +1,4 @@
-import { isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
+import { isFork, someStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { sum, unique } from "#src/core/util/collections.ts";
@@ -172,7 +172,7 @@ function describeSharedStation(
     .filter((pool) => parentPoolsIn(pool).length > 0)
     .flatMap((pool) => stepsBetween(context, pool.station, new Set([station]))?.calls ?? [])
     .flatMap((call) => [model.calls[call]?.timeoutMs, model.calls[call]?.hedgeAfterMs]);
-  const isVisit = (step: Program): boolean => (step.op === "work" || step.op === "hold") && step.station === station;
+  const isVisit = (step: Program): boolean => usesStation(step) && step.station === station;
   const routines = model.routines.flatMap(({ program }, routine) => (someStep(program, isVisit) ? [routine] : []));
   return {
     callers: parentPools.map((pool) => ({ pool, size: sizeOf(context, pool), visits, timeMs })),

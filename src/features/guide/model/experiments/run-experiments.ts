@@ -6,7 +6,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
+import { descending, findById, indexById, maxBy, maxOf } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import {
@@ -95,7 +95,7 @@ function extractMetrics(
   journey: string | null,
   utilization: number,
 ): ExperimentMetrics {
-  const p99Ms = journeys.find(({ id }) => id === journey)?.latencyMs.p99 ?? null;
+  const p99Ms = findById(journeys, journey)?.latencyMs.p99 ?? null;
   return { utilization, maxLoad, p99Ms, monthlyCost: cost.monthlyTotal };
 }
 
@@ -147,7 +147,7 @@ function utilizationOf({ analysis, load }: Variant, id: OptimizationId, { node }
   const primary = id === "replicas" ? resolved.nodeById.get(node.id) : undefined;
   const ids = [node.id, ...(primary ? replicasOf(resolved, primary) : []).map((replica) => replica.node.id)];
   const loads = loadsAt(analysis, load).parts.filter((each) => ids.includes(each.id));
-  return Math.max(...loads.map(({ demandUtilization }) => demandUtilization));
+  return maxOf(loads, ({ demandUtilization }) => demandUtilization);
 }
 
 function changedRecords<Item extends { readonly id: string }>(before: Table<Item>, after: Table<Item>): Item[] {

@@ -9,7 +9,8 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { definedFields, indexById } from "#src/core/util/collections.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
+import { definedFields, hasKeys, indexById } from "#src/core/util/collections.ts";
 import { type BlueprintNode, type OptionBlueprint, optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 
@@ -35,7 +36,7 @@ export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, 
         blueprintNode.name ?? (blueprintNode.preset === undefined ? option.title : productName(blueprintNode.preset)),
       ...definedFields({ product }),
       ...(blueprintNode.parentIndex === undefined ? {} : { parent: idAt(blueprintNode.parentIndex) }),
-      ...(Object.keys(settings).length === 0 ? {} : { settings }),
+      ...(hasKeys(settings) ? { settings } : {}),
     };
   });
   const edges = (blueprint.edges ?? []).map(([from, to, settings], index) => ({
@@ -74,7 +75,7 @@ export const addOptionNodes: Command<{ readonly fragment: Fragment; readonly sou
   { fragment, source },
 ) => {
   const { bounds, nodeBoxes } = sceneOf(design, kindDirectory.isContainer);
-  const isEmpty = design.nodes.size + design.annotations.size === 0;
+  const isEmpty = canvasItemCount(design) === 0;
   const offset = {
     x: isEmpty ? 0 : bounds.x + bounds.width + gap,
     y: (source === null ? undefined : nodeBoxes.get(source)?.y) ?? bounds.y,

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 
 /**
  * A questionnaire for choosing a technology. Each `Verdict` scores one option for one answer and cites a source.
@@ -70,7 +70,7 @@ export function rankOptions(selection: Selection, answers: Answers): readonly Ra
   const ranked = selection.options.map((option): RankedOption => {
     const optionVerdicts = matchingVerdicts
       .filter((verdict) => verdict.option === option.id)
-      .sort((a, b) => strength(b.weight) - strength(a.weight));
+      .sort(descending(({ weight }) => strength(weight)));
     const isPositive = ({ weight }: Verdict) => weight !== "excludes" && weight > 0;
     return {
       option,

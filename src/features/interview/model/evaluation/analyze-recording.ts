@@ -1,7 +1,7 @@
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay, lastDesign } from "../recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "../round/events.ts";
@@ -114,7 +114,7 @@ export function stableSnapshotTimes(events: readonly InterviewEvent[]): readonly
   const last = snapshots.pop();
   const longest = snapshots
     .filter(({ unchangedMs }) => unchangedMs >= minStableMs)
-    .toSorted((a, b) => b.unchangedMs - a.unchangedMs)
+    .toSorted(descending(({ unchangedMs }) => unchangedMs))
     .slice(0, maxSnapshots - 1);
   return [...longest, ...(last === undefined ? [] : [last])].map(({ atMs }) => atMs).sort((a, b) => a - b);
 }

@@ -2,7 +2,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { idsOf, indexById, sumBy } from "#src/core/util/collections.ts";
+import { idsOf, indexById, minOf, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -147,7 +147,7 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
     (units) => `The lowest instance count is ${units}`,
     "count",
     ({ units }) => units,
-    (values) => Math.min(...values.map((value) => value ?? 0)),
+    (values) => minOf(values, (value) => value ?? 0),
   ),
   lostWrites: nodeMetric(
     (writes) => `Acknowledged writes lost if one replica fails: ${writes}`,

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 
@@ -13,8 +14,7 @@ export const isIn = (design: Design, id: string, ...categories: readonly string[
 export const isHandler = (design: Design, id: string): boolean =>
   !["source", "router"].includes(categoryOf(design.nodes.get(id)) ?? "source");
 
-export const nodesOf = (design: Design, ids: readonly string[]): readonly DesignNode[] =>
-  ids.flatMap((id) => design.nodes.get(id) ?? []);
+export const nodesOf = (design: Design, ids: readonly string[]): readonly DesignNode[] => lookUpAll(design.nodes, ids);
 
 export const sourcesOf = (design: Design, id: string): readonly DesignNode[] =>
   edgesTo(design, id).flatMap(({ source }) => design.nodes.get(source) ?? []);

@@ -1,3 +1,4 @@
+import { descending } from "#src/core/util/collections.ts";
 import type { ComponentSize } from "../evaluation/sketch-reading.ts";
 import { probeIdOf } from "../round/follow-up-question.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
@@ -16,7 +17,7 @@ export const instanceQuestionId = (node: string): string => `${instanceProbeId} 
 export function sizesToEstimate(sizes: readonly ComponentSize[]): readonly ComponentSize[] {
   return sizes
     .filter(({ instances }) => instances >= minInstances && instances <= maxInstances)
-    .toSorted((one, other) => other.instances - one.instances)
+    .toSorted(descending(({ instances }) => instances))
     .filter(({ instances }, index, all) => instances !== all[index - 1]?.instances)
     .slice(0, maxInstanceQuestions);
 }

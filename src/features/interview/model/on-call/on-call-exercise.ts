@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -149,7 +150,7 @@ export class OnCallExercise {
           ? []
           : [{ id, ...latest, fails: latest.errorRate > limits.errorRate }];
       })
-      .toSorted((a, b) => b.errorRate - a.errorRate);
+      .toSorted(descending(({ errorRate }) => errorRate));
   }
 
   private end(ending: ExerciseEnding): void {

@@ -4,7 +4,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { idsOf, sumBy } from "#src/core/util/collections.ts";
+import { ascending, idsOf, sumBy } from "#src/core/util/collections.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { IncidentSimulation } from "./incident-simulation.ts";
@@ -98,7 +98,7 @@ function candidateFaults(design: Design, baseline: AnalysisReport, surges: reado
 function shuffled<Item>(items: readonly Item[], random: Random): Item[] {
   return items
     .map((item) => ({ item, place: random.next() }))
-    .toSorted((a, b) => a.place - b.place)
+    .toSorted(ascending(({ place }) => place))
     .map(({ item }) => item);
 }
 
@@ -106,6 +106,6 @@ function shuffled<Item>(items: readonly Item[], random: Random): Item[] {
 function interleaveByType(groups: readonly (readonly ScenarioEffect[])[], random: Random): readonly ScenarioEffect[] {
   return shuffled(groups, random)
     .flatMap((group) => shuffled(group, random).map((fault, index) => ({ fault, turn: Math.floor(index / 2) })))
-    .toSorted((a, b) => a.turn - b.turn)
+    .toSorted(ascending(({ turn }) => turn))
     .map(({ fault }) => fault);
 }

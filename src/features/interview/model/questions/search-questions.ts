@@ -1,4 +1,4 @@
-import { findById } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 import { lessonGroup, templates } from "#src/io/templates/templates.ts";
 import { type QuestionEntry, questionEntries } from "./question-catalog.ts";
@@ -40,7 +40,7 @@ const noMatch = Number.POSITIVE_INFINITY;
 function findMatches(terms: readonly string[]): readonly QuestionMatch[] {
   if (terms.length === 0) return questionEntries.map((entry) => ({ entry, relatedTo: null }));
   const ranked = questionEntries.map((entry) => ({ entry, rank: rankEntry(entry, terms) }));
-  const direct = ranked.filter(({ rank }) => rank !== noMatch).toSorted((a, b) => a.rank - b.rank);
+  const direct = ranked.filter(({ rank }) => rank !== noMatch).toSorted(ascending(({ rank }) => rank));
   const related = ranked.flatMap(({ entry, rank }) => {
     const relatedTo = entry.related.find((name) => rankName(name, terms) !== noMatch);
     return rank === noMatch && relatedTo !== undefined ? [{ entry, relatedTo }] : [];

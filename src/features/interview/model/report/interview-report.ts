@@ -5,7 +5,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
-import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { ascending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
@@ -183,7 +183,7 @@ function notesOf(recording: Recording, { notes }: Round, designAt: (atMs: number
   return list(
     notes
       .map((note) => ({ ...note, atMs: note.of ?? note.atMs }))
-      .sort((item, other) => item.atMs - other.atMs)
+      .sort(ascending((item) => item.atMs))
       .map(({ id, by, atMs, at, text: content, isPrivate }) => {
         const nodeNames = at
           .filter((nodeId) => designAt(atMs).nodes.has(nodeId))
@@ -210,7 +210,7 @@ function designHistoryBlocks(round: Round, endMs: number, render: RenderDiagram)
     effects,
   }));
   return [...phaseSnapshots, ...curveballSnapshots]
-    .sort((item, other) => item.atMs - other.atMs)
+    .sort(ascending((item) => item.atMs))
     .flatMap(({ atMs, name, says, effects }): Blocks => {
       const image = render(atMs, name, effects);
       return [heading(3, `${name}, minute ${minuteOf(atMs)}`), ...text(says), { type: "pictures", items: [image] }];

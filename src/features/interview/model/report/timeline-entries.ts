@@ -1,7 +1,7 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { type Phase, phases } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
@@ -40,7 +40,7 @@ export function buildTimelineEntries(recording: Recording): readonly TimelineEnt
   });
   const start: TimelineEntry = { atMs: 0, kind: "phase", text: "Interview started", relatedIds: [] };
   const end: TimelineEntry = { atMs: endMs, kind: "phase", text: "Interview ended", relatedIds: [] };
-  return [start, ...eventEntries, ...notes, end].sort((a, b) => a.atMs - b.atMs);
+  return [start, ...eventEntries, ...notes, end].sort(ascending(({ atMs }) => atMs));
 }
 
 type EventDescription = Pick<TimelineEntry, "text"> & Partial<TimelineEntry>;

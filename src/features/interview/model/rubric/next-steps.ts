@@ -1,7 +1,7 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels } from "../questions/question.ts";
 import { phasePlans } from "../round/phases.ts";
 import { areaTitles } from "./area-levels.ts";
@@ -54,7 +54,7 @@ export function findNextSteps(
       const purpose = blocked ? `Counts toward ${blocked} level` : `Improves ${areaTitles[item.area].toLowerCase()}`;
       return { item, purpose, rank: rankItem(item, blocked, practiced) };
     })
-    .sort((a, b) => a.rank - b.rank);
+    .sort(ascending(({ rank }) => rank));
   const groups: { readonly first: ReviewItem; readonly purpose: string; readonly items: ReviewItem[] }[] = [];
   for (const { item, purpose } of ranked) {
     const group = groups.find((one) => one.items.some((other) => haveSameCause(item, other)));

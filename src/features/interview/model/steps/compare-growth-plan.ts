@@ -10,6 +10,7 @@ import {
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { RemedyType } from "#src/core/remedies/remedy.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
@@ -108,5 +109,5 @@ function compareTechniques({ steps, stop, load }: ScalingPlan, text: string): Gr
     const unused = `The plan reaches ${formatMultiple(stop?.load ?? load)} without that change.`;
     return [{ index: steps.length, agrees: false, text: `You mention ${name}. ${reason ?? unused}` }];
   });
-  return remarks.toSorted((one, other) => one.index - other.index).map(({ index: _index, ...remark }) => remark);
+  return remarks.toSorted(ascending(({ index }) => index)).map(({ index: _index, ...remark }) => remark);
 }

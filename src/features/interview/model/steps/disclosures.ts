@@ -3,6 +3,7 @@ import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { mapJourneys } from "../questions/map-design.ts";
 import { hasOwnJourneys, type Topic } from "../questions/question.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
@@ -163,8 +164,8 @@ function withNote(design: Design, text: string): Design {
   const position =
     last?.position === undefined
       ? {
-          x: Math.min(0, ...positions.map(({ x }) => x)) - column.width - column.beside,
-          y: Math.min(0, ...positions.map(({ y }) => y)) - 2 * column.beside,
+          x: minOf(positions, ({ x }) => x, 0) - column.width - column.beside,
+          y: minOf(positions, ({ y }) => y, 0) - 2 * column.beside,
         }
       : { x: last.position.x, y: last.position.y + (last.size?.height ?? 0) + column.gap };
   const note: Annotation = {

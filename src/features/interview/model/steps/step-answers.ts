@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { writeSlos } from "#src/io/text-syntax/write-amounts.ts";
@@ -56,7 +56,7 @@ function listFields(recording: Recording, round: Round, phase: Phase): readonly 
           label: journeyName(start, id),
           text: targetTopics.flatMap((target) => formatTarget(typed(targetId(id, target)), target) || []).join(", "),
         })),
-        ...ownJourneys.map((journey) => ({ label: journey.name ?? journey.id, text: writeSlos(journey).join(", ") })),
+        ...ownJourneys.map((journey) => ({ label: recordName(journey), text: writeSlos(journey).join(", ") })),
         { label: "Rationale", text: typed(rationaleId) },
       ];
     case "numbers":

@@ -1,4 +1,5 @@
 import type { Journey } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
@@ -86,7 +87,7 @@ export function assessTargets(recording: Recording, round: Round): readonly Asse
   const computed = targetTopics.flatMap((target): readonly Assessment[] => {
     const rows = journeys.flatMap((journey) => {
       const comparison = compareTarget(entryText(round, "ask", targetId(journey.id, target)), target, journey);
-      return comparison === undefined ? [] : [{ name: journey.name ?? journey.id, comparison }];
+      return comparison === undefined ? [] : [{ name: recordName(journey), comparison }];
     });
     if (rows.length === 0) return [];
     const label = target === "latency" ? "p99 latency" : target;

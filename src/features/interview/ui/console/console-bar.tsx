@@ -1,5 +1,6 @@
 import { Eye, EyeOff } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useInterview } from "../interview-context.ts";
@@ -40,7 +41,7 @@ export function ConsoleBar({ invite, onHome }: ConsoleBarProps) {
 
 /** Zooms to fit whenever items are added or removed, so the interviewer doesn't have to pan. */
 function useAutoFit(): void {
-  const count = useSession(({ design }) => design.nodes.size + design.annotations.size);
+  const count = useSession(({ design }) => canvasItemCount(design));
   const fit = useAction("fit");
   const showAll = useEffectEvent(() => fit?.action.run());
   useEffect(() => {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { journeyName } from "#src/core/design/names.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { nodeNotesSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
@@ -129,7 +130,7 @@ function ActivityLog({ view: { readings, repairs, disabledIds, postmortem } }: {
       says: `${onCallMetricDisplays[metric].title}: ${text}`,
     })),
     ...repairs.map(({ atMs, target }) => ({ atMs, of: target, says: "Repaired" })),
-  ].toSorted((sample, other) => other.atMs - sample.atMs);
+  ].toSorted(descending((sample) => sample.atMs));
   return (
     <section>
       <h3>Activity log</h3>

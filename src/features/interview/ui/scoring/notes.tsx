@@ -2,6 +2,7 @@ import { X } from "lucide-react";
 import { useMemo, useRef, useState } from "react";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useDesign, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -59,7 +60,7 @@ export function NoteList({ recording, notes, onGoTo }: NoteListProps) {
   const [highlightedIds, setHighlightedIds] = useState<readonly string[] | undefined>();
   useOutline(highlightedIds);
   const names = new Map(scorersOf(recording).map(({ id, name }) => [id, name]));
-  const sorted = notes.map((note) => ({ ...note, atMs: note.of ?? note.atMs })).sort((a, b) => a.atMs - b.atMs);
+  const sorted = notes.map((note) => ({ ...note, atMs: note.of ?? note.atMs })).sort(ascending(({ atMs }) => atMs));
   return (
     <ul className={styles["notes"]}>
       {sorted.map(({ id, by, atMs, at, text, isPrivate }) => {

@@ -5,7 +5,7 @@ import { edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { hasOwnJourneys, type Question } from "../../questions/question.ts";
 import { categoryOf, isIn, namesOf, nodesOf } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
@@ -92,12 +92,10 @@ function findPrivateData(design: Design, question: Question, { journey, nodes }:
 
 function findSeveralDatabases(design: Design, { journey, nodes, edges }: JourneyPath): readonly Flaw[] {
   if (design.journeys.get(journey)?.operation !== "write") return [];
-  const calls = edges
-    .flatMap((id) => design.edges.get(id) ?? [])
-    .filter(({ id, source, settings = {} }) => {
-      const listed = listedCalls(design.journeys.get(journey) ?? {}, source)?.filter(({ edge }) => edge === id);
-      return listed?.some(({ operation }) => operation !== "read") ?? settings["operation"] !== "read";
-    });
+  const calls = lookUpAll(design.edges, edges).filter(({ id, source, settings = {} }) => {
+    const listed = listedCalls(design.journeys.get(journey) ?? {}, source)?.filter(({ edge }) => edge === id);
+    return listed?.some(({ operation }) => operation !== "read") ?? settings["operation"] !== "read";
+  });
   return nodes.flatMap((caller): readonly Flaw[] => {
     if (!isIn(design, caller, "server")) return [];
     const stores = calls

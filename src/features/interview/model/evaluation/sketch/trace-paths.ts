@@ -3,7 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { findById, idsOf, unique } from "#src/core/util/collections.ts";
+import { ascending, findById, idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { Confirmations, JourneyPath } from "../sketch-reading.ts";
 import { isJob, spreadFrom } from "./data-movement.ts";
@@ -19,9 +19,9 @@ export function tracePaths(
   const routes = journeyIds.flatMap((journey) => {
     const flow = findById(routing.value.journeys, journey)?.flow;
     if (flow === undefined) return [];
-    const steps = flow.steps.toSorted((a, b) => a.position - b.position);
+    const steps = flow.steps.toSorted(ascending(({ position }) => position));
     const nodes = unique(steps.flatMap(({ node }) => [ownerId(node), ...originsOf(design, node)]));
-    const edges = flow.edges.flatMap((id) => design.edges.get(id) ?? []);
+    const edges = lookUpAll(design.edges, flow.edges);
     const later = new Set(flow.nodes.map(ownerId).filter((id) => !nodes.includes(id)));
     // A component can do both kinds of work, like a chat server that also receives messages from a topic.
     for (const { source, target } of edges) if (later.has(source) || isIn(design, source, "broker")) later.add(target);

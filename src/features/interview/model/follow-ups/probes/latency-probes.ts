@@ -1,5 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { idsOf, sumBy } from "#src/core/util/collections.ts";
+import { descending, idsOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import {
@@ -22,7 +22,7 @@ export const latencyBreakdownProbe: Probe = {
       const spent = breakdown
         .filter(({ node }) => roleOf(analyzed, node) !== "source")
         .map(({ node, serviceMs, waitMs }) => ({ node, ms: serviceMs + (waitMs ?? 0) }))
-        .toSorted((a, b) => b.ms - a.ms);
+        .toSorted(descending(({ ms }) => ms));
       const [largest] = spent;
       if (mean === null || largest === undefined) return [];
       // In a sketch, only a lone third party's latency stands out without knowing the assumed values.
@@ -61,7 +61,7 @@ export const slowDependencyProbe: Probe = {
     const after = analyzeForEvaluation(analyzed.design, analyzed.requiredJourneys, slowdown);
     if (after === null) return [];
     const name = (id: string) => nodeName(analyzed.design, id);
-    const nodes = loadedNodes(after).toSorted((a, b) => b.demandUtilization - a.demandUtilization);
+    const nodes = loadedNodes(after).toSorted(descending(({ demandUtilization }) => demandUtilization));
     const saturatedNodes = nodes.filter(({ saturated }) => saturated);
     const right = idsOf(saturatedNodes);
     const answer = buildNodeChoice(analyzed, [target, ...idsOf(nodes)], right, {
