@@ -101,7 +101,7 @@ test("likely ranges arrive in place, equal the CLI's, and narrow if an input is 
     const interval = chart.getByText(/^Likely max throughput without scaling: /);
     expect(endsIn(await interval.textContent())[0]).toBeLessThan(Number(endsIn(cliRange("Max throughput"))[0]));
     await chart.getByRole("button", { name: "Show as table" }).click();
-    await expect(chart.getByRole("table")).toContainText(/Likely p99.*s to \d/);
+    await expect(chart.getByRole("table", { name: /^Latency of/ })).toContainText(/Likely p99.*s to \d/);
     const inputs = await openSection(page, "Uncertain inputs");
     await expect(inputs.getByRole("listitem").first()).toContainText(title);
     await expectAccessible(page, "the uncertain inputs", "[role=tabpanel]");
