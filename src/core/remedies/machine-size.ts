@@ -1,4 +1,3 @@
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
@@ -11,6 +10,7 @@ import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { getOrCreate, indexById, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { isSelfManaged, isSingleThreaded, isUsageBilled } from "./data-access.ts";
 import { scaleEnteredCost, updateNode } from "./graph-edits.ts";
 import type { Remedy } from "./remedy.ts";
@@ -96,8 +96,11 @@ export function resize(context: RemedyContext, node: ResolvedNode, factor: numbe
 /** A machine's disk and network don't grow in proportion to its vCPUs, and its memory saves disk reads. */
 function slowdownAt({ design, compiled }: RemedyContext, node: ResolvedNode, vcpus: number): number {
   const catalog = indexById(compiled.resolved.nodes.map(({ kind }) => kind));
-  const resized = compileDesign(updateNode(design, node.node.id, machineSettingsFor(node, vcpus)), catalog);
-  return resized.ok ? (resized.value.machineLimits?.get(node.index)?.slowdown ?? 1) : Number.POSITIVE_INFINITY;
+  const resized = evaluateVariant({
+    design: updateNode(design, node.node.id, machineSettingsFor(node, vcpus)),
+    catalog,
+  });
+  return resized === null ? Number.POSITIVE_INFINITY : (resized.compiled.machineLimits?.get(node.index)?.slowdown ?? 1);
 }
 
 function canScaleUp(resolved: ResolvedNode): boolean {
