@@ -32,7 +32,9 @@ test("the load slider of a reviewed design", async ({ browser }) => {
     await timeToTiles(() => dropFile(page, "billing.plimsoll.json", billing));
     await loadSlider(page).focus();
     const stepMs: number[] = [];
-    for (let step = 0; step < 5; step++) stepMs.push(await timeToTiles(() => page.keyboard.press("ArrowLeft")));
+    // This design's tiles change again after about a second, so time their first update.
+    for (let step = 0; step < 5; step++)
+      stepMs.push(await timeToTiles(() => page.keyboard.press("ArrowLeft"), Math.min));
     await page.close();
     return { "median load slider step": median(stepMs) };
   });
@@ -66,14 +68,14 @@ async function openHome(browser: Browser, url: string) {
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   await readWhenIdle(page, clock);
 
-  async function timeToTiles(act: () => Promise<void>): Promise<number> {
+  async function timeToTiles(act: () => Promise<void>, pick = Math.max): Promise<number> {
     await page.evaluate(() => performance.clearMarks());
     await act();
     const marks = (name: string) =>
       page.evaluate((name) => performance.getEntriesByName(name).map(({ startTime }) => startTime), name);
     do await readWhenIdle(page, clock);
     while ((await marks("tiles")).length === 0);
-    return Math.max(...(await marks("tiles"))) - Math.min(...(await marks("action")));
+    return pick(...(await marks("tiles"))) - Math.min(...(await marks("action")));
   }
 
   async function timeSlider(key: string): Promise<Record<string, number>> {
