@@ -41,7 +41,7 @@ export function planNodes(
     // Paths belong to clients, so a second rate on another path needs its own client.
     const isOtherPath = (earlier: ParsedNode): boolean =>
       replacesRate(earlier, component) && haveDifferentChains({ nodes, arrows }, nodes.indexOf(earlier), index);
-    if (!draft.before.nodes.has(id) && mentions.get(id)?.some(isOtherPath)) {
+    if (component.rates?.length && !draft.before.nodes.has(id) && mentions.get(id)?.some(isOtherPath)) {
       ({ id, preset } = plan({ ...component, isForcedNew: true }));
       warn({ at: component.at, text: "This rate has its own path, so it gets a separate client.", isNote: true });
     }
