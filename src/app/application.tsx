@@ -17,6 +17,7 @@ import { backupFile, startAutoBackup, updateBackupFile } from "./backup-file.ts"
 import { listUnsentTokens } from "./collaboration/tab-room-storage.ts";
 import { FailureScreen } from "./failure-screen.tsx";
 import { PastInterviewsHost } from "./interview/past-interviews-host.tsx";
+import { startExercise } from "./interview/start-exercise.ts";
 import { LoadFailureNotice } from "./load-failure-notice.tsx";
 import { hashOf, navigate, useRoute } from "./route.ts";
 import { analyze, flushWhenHidden, health, lock, openAsNew, snoozeBackupReminder, storage } from "./services.ts";
@@ -93,7 +94,6 @@ function Application() {
   const printing = usePrintPreview();
   useOffline();
   const add = useCallback((design: Design) => void openAsNew(design), []);
-  const openDrill = useCallback((design: Design) => void openAsNew(design, "practice"), []);
   const backups = useBackups();
   useEffect(() => {
     if (route.screen === "home") updateBackupFile();
@@ -104,11 +104,12 @@ function Application() {
     <>
       {route.screen === "home" && (
         <Home
+          page={route.page ?? "start"}
           storage={storage}
           lock={lock}
           health={health}
           onAdd={add}
-          onStartDrill={openDrill}
+          onExercise={startExercise}
           onInterview={() => navigate({ screen: "home", practiceQuestion: "" })}
           loadQuestionSearch={loadQuestionSearch}
           interviews={<PastInterviewsHost />}

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { type HomePage, homePages } from "#src/editor/home/home-pages.ts";
 import { repairFragment } from "#src/io/share-link/repair-fragment.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 
@@ -7,7 +8,7 @@ export type Route =
    * If `practiceQuestion` is set, the interview start dialog opens with that question selected. An empty string selects
    * no question.
    */
-  | { readonly screen: "home"; readonly practiceQuestion?: string }
+  | { readonly screen: "home"; readonly page?: HomePage; readonly practiceQuestion?: string }
   | { readonly screen: "fidelity" }
   /** An interview review, or the interviewer console if `isConsole` is true. */
   | { readonly screen: "interview"; readonly id: string; readonly isConsole?: boolean }
@@ -34,10 +35,12 @@ function parseRoute(rawHash: string): Route {
   if (hash.startsWith(sharedHash)) return { screen: "shared", data: hash.slice(sharedHash.length) };
   if (hash.startsWith(collaborationHash)) return { screen: "together", data: hash.slice(collaborationHash.length) };
   if (hash === accuracyHash) return { screen: "fidelity" };
+  const page = homePages.find((name) => hash === `#/${name}`);
+  if (page !== undefined) return { screen: "home", page };
   const manual = /^#\/manual(?:\/(.*))?$/.exec(hash);
   if (manual !== null) return { screen: "manual", page: manual[1] ?? "" };
   const practiceMatch = /^#\/practise(?:\/(.*))?$/.exec(hash);
-  if (practiceMatch !== null) return { screen: "home", practiceQuestion: practiceMatch[1] ?? "" };
+  if (practiceMatch !== null) return { screen: "home", page: "practice", practiceQuestion: practiceMatch[1] ?? "" };
   const [, id, consoleSuffix] = /^#\/interview\/([\w-]{1,64})(\/console)?$/.exec(hash) ?? [];
   if (id !== undefined) return { screen: "interview", id, isConsole: consoleSuffix !== undefined };
   if (hash.startsWith(joinHash)) return { screen: "join", ticket: hash.slice(joinHash.length) };
@@ -58,7 +61,7 @@ function parseRoute(rawHash: string): Route {
 export function hashOf(route: Route): string {
   switch (route.screen) {
     case "home":
-      return route.practiceQuestion === undefined ? "#/" : `#/practise/${route.practiceQuestion}`;
+      return route.practiceQuestion === undefined ? `#/${route.page ?? ""}` : `#/practise/${route.practiceQuestion}`;
     case "fidelity":
       return accuracyHash;
     case "interview":

@@ -2,8 +2,7 @@ import { type Action, requireAnalysis } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { setAddingGoal } from "#src/features/interview/ui/goals/goal-form-state.ts";
 import { navigate } from "../route.ts";
-
-export const newSeed = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % 1_000_000;
+import { newSeed } from "./start-exercise.ts";
 
 /** Returns the actions that turn any design into an exercise. */
 export function exerciseActions(session: Session): readonly Action[] {

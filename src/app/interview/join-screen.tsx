@@ -111,7 +111,7 @@ async function storeJoinedInterview(recording: Recording, seat: RoomMembership):
       roomMemberships.get(existing.id)?.role !== seat.role ||
       !canMergeRecordings({ ...existing, question: recording.question }, recording)
     )
-      return "This browser has a different version of this interview. Delete its recording on the home page, or use another browser.";
+      return "This browser has a different version of this interview. Delete its recording on the Practice page, or use another browser.";
     interview = {
       ...stored.value,
       recording: { ...existing, events: mergeEventLogs(recording.events, existing.events) },

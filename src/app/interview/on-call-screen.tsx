@@ -12,8 +12,8 @@ import { navigate } from "../route.ts";
 import { flushOpenDesign, storage } from "../services.ts";
 import { openMirrorSession } from "../sessions.ts";
 import { CanvasFrame } from "./canvas-frame.tsx";
-import { newSeed } from "./exercise-actions.ts";
 import { OpenErrorScreen } from "./open-error-screen.tsx";
+import { newSeed } from "./start-exercise.ts";
 
 interface OnCallScreenProps {
   readonly id: string;

@@ -30,7 +30,7 @@ export function StartScreen({ invitation, onOpenFile }: StartScreenProps) {
       }
       onStartAsInterviewer={beginAtConsole}
       onOpenFile={onOpenFile}
-      onClose={() => navigate({ screen: "home" })}
+      onClose={() => navigate({ screen: "home", page: "practice" })}
     />
   );
 }

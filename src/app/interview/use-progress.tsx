@@ -6,7 +6,7 @@ import { AttemptChanges, NextQuestion } from "#src/features/interview/ui/history
 import { useLoaded } from "#src/features/interview/ui/use-loaded.ts";
 import { beginInterview, interviews, listAttempts, loadEarlierAttempts } from "./interviews.ts";
 
-/** Saves a review's result for the home page. For solo practice, returns what changed and the next question. */
+/** Saves a review's result for the Practice page. For solo practice, returns what changed and the next question. */
 export function useProgress({ store, engine }: Review): ReactNode {
   const summary = useSyncExternalStore(store.subscribe, () =>
     store.getState().hidesLevel ? null : store.getState().summary,

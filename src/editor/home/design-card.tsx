@@ -20,12 +20,10 @@ interface DesignCardProps {
   readonly entries: readonly MenuEntry[];
   /** Set while the design is being renamed. */
   readonly renaming: { readonly start: () => Renaming; readonly onEnd: () => void } | null;
-  /** True for the most recently edited design, which gets a Continue button. */
-  readonly isLatest?: boolean;
 }
 
 /** A design on the home page. Designs in the trash can't be opened or renamed. */
-export function DesignCard({ design, load, entries, renaming, isLatest = false }: DesignCardProps) {
+export function DesignCard({ design, load, entries, renaming }: DesignCardProps) {
   const isOpenable = design.trashedAtMs === null;
   // Don't render the thumbnail again on each keystroke of a rename.
   const thumbnailRevision = useRef(design.revision);
@@ -34,13 +32,11 @@ export function DesignCard({ design, load, entries, renaming, isLatest = false }
   const [isVisible, setIsVisible] = useState(false);
   const analysis = useDesignAnalysis(version, load, isVisible && isOpenable);
   const verdict = analysis === null ? null : shortVerdict(analysis.design, analysis.report);
-  // Use `h3` for cards that are listed under a section's `h2`.
-  const Name = isLatest || !isOpenable ? "h2" : "h3";
   const thumbnail = (
     <Thumbnail version={version} load={load} report={analysis?.report ?? null} onVisible={() => setIsVisible(true)} />
   );
   return (
-    <li className={styles["card"]} data-trashed={!isOpenable} data-latest={isLatest || undefined}>
+    <li className={styles["card"]} data-trashed={!isOpenable}>
       {isOpenable ? (
         <a className={styles["open"]} href={`#/design/${design.id}`} aria-label={`Open ${design.name}`}>
           {thumbnail}
@@ -50,18 +46,12 @@ export function DesignCard({ design, load, entries, renaming, isLatest = false }
       )}
       <div className={styles["caption"]}>
         <div className={styles["words"]}>
-          {isLatest ? <p className={styles["kicker"]}>Continue where you left off</p> : null}
-          {renaming === null ? <Name>{design.name}</Name> : <NameField name={design.name} {...renaming} />}
+          {renaming === null ? <h2>{design.name}</h2> : <NameField name={design.name} {...renaming} />}
           <p>
             Saved {formatSavedTime(design.savedAtMs)}, {counted(design.nodeCount, "component")}
           </p>
           {/* Reserves one line for the verdict to prevent a layout shift when it loads. */}
           {isOpenable ? <Verdict verdict={verdict} /> : null}
-          {isLatest ? (
-            <a className={styles["continue"]} href={`#/design/${design.id}`}>
-              Continue
-            </a>
-          ) : null}
         </div>
         <Menu
           align="end"

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import { ascending, idsOf } from "#src/core/util/collections.ts";
 import type { DesignStorage, DesignSummary } from "#src/editor/session/ports.ts";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
@@ -11,10 +11,6 @@ import type { DesignCommands } from "./use-designs.ts";
 
 interface DesignListProps {
   readonly designs: readonly DesignSummary[];
-  /** The most recently edited design, which is shown first regardless of the sort order. */
-  readonly latest?: DesignSummary | null;
-  /** Shown between the latest design and the others. */
-  readonly heading?: ReactNode;
   readonly query?: string;
   readonly storage: DesignStorage;
   readonly commands: DesignCommands;
@@ -30,22 +26,12 @@ function matches(design: DesignSummary, query: string): boolean {
   return design.name.toLocaleLowerCase().includes(query.trim().toLocaleLowerCase());
 }
 
-export function DesignList({
-  designs,
-  latest: last = null,
-  heading = null,
-  query = "",
-  storage,
-  commands,
-}: DesignListProps) {
+export function DesignList({ designs, query = "", storage, commands }: DesignListProps) {
   const [renamed, setRenamed] = useState<RenameState | null>(null);
   const [pendingDelete, setPendingDelete] = useState<DesignSummary | null>(null);
-  const order = last === null ? designs : [last, ...designs.filter((design) => design !== last)];
-  const displayed = renamed === null ? order : sortByIdOrder(order, renamed.order);
-  const latest = last === null ? null : (displayed[0] ?? null);
-  const isShown = (design: DesignSummary) => design.id === renamed?.id || matches(design, query);
-  const others = displayed.filter((design) => design !== latest && isShown(design));
-  const hasNoMatches = others.length === 0 && query.trim() !== "" && !(latest !== null && isShown(latest));
+  const ordered = renamed === null ? designs : sortByIdOrder(designs, renamed.order);
+  const displayed = ordered.filter((design) => design.id === renamed?.id || matches(design, query));
+  const hasNoMatches = displayed.length === 0 && query.trim() !== "";
   const entries = (design: DesignSummary): readonly MenuEntry[] =>
     design.trashedAtMs === null
       ? [
@@ -72,10 +58,9 @@ export function DesignList({
           { kind: "separator", id: "line" },
           { id: "remove", label: "Delete permanently", danger: true, onSelect: () => setPendingDelete(design) },
         ];
-  const card = (design: DesignSummary, isLatest: boolean) => (
+  const card = (design: DesignSummary) => (
     <DesignCard
       key={design.id}
-      isLatest={isLatest}
       design={design}
       load={async () => {
         const loaded = await storage.load(design.id);
@@ -91,12 +76,10 @@ export function DesignList({
   );
   return (
     <>
-      {latest === null ? null : <ul className={styles["grid"]}>{card(latest, true)}</ul>}
-      {heading}
       {hasNoMatches ? (
         <EmptyState title={`No designs match "${query.trim()}"`}>Try a shorter search.</EmptyState>
       ) : (
-        <ul className={styles["grid"]}>{others.map((design) => card(design, false))}</ul>
+        <ul className={styles["grid"]}>{displayed.map(card)}</ul>
       )}
       <ConfirmDialog
         open={pendingDelete !== null}

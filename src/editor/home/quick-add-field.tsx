@@ -1,8 +1,11 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import styles from "./new-design-panel.module.css";
+import styles from "./quick-add-field.module.css";
+
+const hint = `Type components and press Enter, or drop a file: ${mainImportFormats}.`;
 
 export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => void }) {
   const [text, setText] = useState("");
@@ -36,7 +39,7 @@ export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => v
         />
       </div>
       <p className={styles["hint"]} aria-live="polite">
-        {error === undefined ? "Type components to start a new design" : `${error.message} Expected ${error.expected}.`}
+        {error === undefined ? hint : `${error.message} Expected ${error.expected}.`}
       </p>
     </div>
   );

@@ -1,4 +1,4 @@
-import { Download, Trash2 } from "lucide-react";
+import { Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import type { StoreApi } from "zustand/vanilla";
@@ -35,6 +35,7 @@ export function StorageFooter(props: StorageFooterProps) {
   if (designs.length === 0 || connection === "unavailable") return null;
   const savedAtMs = designs.map((design) => design.savedAtMs);
   const reminder = computeBackupReminder(savedAtMs, backup, { persistence, evictsInactiveSites }, Date.now());
+  const resumeLabel = resumeLabels[file.state];
   return (
     <footer className={styles["keeping"]}>
       {trashed > 0 && (
@@ -57,11 +58,9 @@ export function StorageFooter(props: StorageFooterProps) {
         {describeBackupAge(reminder)}
       </p>
       <div className={styles["row"]}>
-        <Button icon={<Download size={16} />} onClick={onSaveBackup}>
-          Back up all designs
-        </Button>
         {promptForPersistence !== null && <Button onClick={promptForPersistence}>Allow persistent storage…</Button>}
-        <AutoBackupButtons file={file} controls={backupFile} />
+        {resumeLabel !== undefined && <Button onClick={() => void backupFile.resume()}>{resumeLabel}</Button>}
+        {reminder.isDue && <Button onClick={onSaveBackup}>Back up all designs</Button>}
         {reminder.isDue && (
           <Button variant="quiet" onClick={onSnooze}>
             Remind me next week
@@ -123,27 +122,11 @@ function describeAutoBackup(file: BackupFileState): ReactNode {
   }
 }
 
-const resumeLabels = { forbidden: "Allow", failed: "Try again", held: "Overwrite backup" } as const;
-
-interface AutoBackupButtonsProps {
-  readonly file: BackupFileState;
-  readonly controls: BackupFileControls;
-}
-
-function AutoBackupButtons({ file, controls }: AutoBackupButtonsProps) {
-  if (file.state === "impossible") return null;
-  if (file.state === "none") {
-    return <Button onClick={() => void controls.choose()}>Set up automatic backup…</Button>;
-  }
-  return (
-    <>
-      {file.state !== "kept" && <Button onClick={() => void controls.resume()}>{resumeLabels[file.state]}</Button>}
-      <Button variant="quiet" onClick={() => void controls.stop()}>
-        Stop automatic backup
-      </Button>
-    </>
-  );
-}
+const resumeLabels: Partial<Record<BackupFileState["state"], string>> = {
+  forbidden: "Allow",
+  failed: "Try again",
+  held: "Overwrite backup",
+};
 
 function withPeriod(sentence: string): string {
   return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;

@@ -1,33 +1,28 @@
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { ascending, definedFields, idsOf, unique } from "#src/core/util/collections.ts";
+import { ascending, idsOf, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { maxThroughputByTemplate } from "#src/io/templates/max-throughput.ts";
 import { searchTemplates, type Template, templates } from "#src/io/templates/templates.ts";
-import { BlankCanvasThumbnail } from "./blank-canvas-thumbnail.tsx";
 import styles from "./designs.module.css";
 import gallery from "./gallery.module.css";
 import { counted } from "./saved-time.ts";
 import { TemplateThumbnail } from "./thumbnail.tsx";
 
 interface TemplateGalleryProps {
-  readonly searchKey?: string;
   readonly onChoose: (design: Design) => void;
   readonly onProblem: (message: string) => void;
 }
 
 const groups = unique(templates.map(({ group }) => group));
 
-const blankCardId = "blank canvas";
-
-/** Lists a blank canvas, and templates and lessons by group or search query. Clicking one opens it as a new design. */
+/** Lists templates and lessons by group or search query. Clicking one opens it as a new design. */
 export const TemplateGallery = memo(Gallery);
 
-function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
+function Gallery({ onChoose, onProblem }: TemplateGalleryProps) {
   const [query, setQuery] = useState("");
   const [selectedGroup, setSelectedGroup] = useState<string | null>(null);
   // The cards share one tab stop: the last focused card, or else the first visible one.
@@ -37,8 +32,7 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
   const shown = searchTemplates(query).filter(
     ({ group }) => isSearching || selectedGroup === null || group === selectedGroup,
   );
-  const hasBlankCard = !isSearching && selectedGroup === null;
-  const cardIds = [...(hasBlankCard ? [blankCardId] : []), ...idsOf(shown)];
+  const cardIds = idsOf(shown);
   const tabStop = cardIds.find((id) => id === focused) ?? cardIds[0];
 
   function moveFocus(event: KeyboardEvent): void {
@@ -48,31 +42,16 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
     next.focus();
   }
 
-  const cardButtonProps = (id: string) => ({
-    className: styles["open"],
-    "data-card": true,
-    tabIndex: id === tabStop ? 0 : -1,
-    onFocus: () => setFocused(id),
-  });
-
   const renderCards = (items: readonly Template[]) => (
     <ul className={styles["grid"]}>
-      {hasBlankCard && items[0] === shown[0] ? (
-        <li className={styles["card"]}>
-          <button type="button" {...cardButtonProps(blankCardId)} onClick={() => onChoose(emptyDesign())}>
-            <BlankCanvasThumbnail />
-            <span className={styles["template"]}>
-              <strong>Blank canvas</strong>
-              <span>Drag in components, connect them, and set a request rate.</span>
-            </span>
-          </button>
-        </li>
-      ) : null}
       {items.map((template) => (
         <li key={template.id} className={styles["card"]}>
           <button
             type="button"
-            {...cardButtonProps(template.id)}
+            className={styles["open"]}
+            data-card
+            tabIndex={template.id === tabStop ? 0 : -1}
+            onFocus={() => setFocused(template.id)}
             onClick={() => void startFromTemplate(template, onChoose, onProblem)}
           >
             <TemplateThumbnail template={template} />
@@ -102,14 +81,14 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
   );
 
   return (
-    <>
+    <div>
       <div className={gallery["bar"]}>
         <SearchField
           label="Search templates"
           placeholder="Search templates"
           value={query}
           onChange={setQuery}
-          {...definedFields({ hintKey: searchKey })}
+          hintKey="/"
         />
         <fieldset className={gallery["groups"]} disabled={isSearching} aria-label="Template category">
           {[null, ...groups].map((group) => (
@@ -151,7 +130,7 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
             ))
         )}
       </div>
-    </>
+    </div>
   );
 }
 

@@ -59,12 +59,14 @@ export async function currentLoad(page: Page): Promise<number> {
 /** Opens the home page, and waits until it accepts dropped files. */
 export async function openHome(page: Page): Promise<void> {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
 }
 
-/** Opens a template from the home page and waits until the design is saved. */
+/** Opens a template from the gallery and waits until the design is saved. */
 export async function openTemplate(page: Page, title = "URL shortener"): Promise<void> {
   await page.goto("/");
+  await page.getByRole("link", { name: /^All \d+ templates/ }).click();
+  await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeVisible();
   await page.getByRole("button", { name: new RegExp(`^${title}`) }).click();
   await expect(designName(page)).toHaveValue(title);
   await expect(savedIndicator(page)).toBeVisible();
