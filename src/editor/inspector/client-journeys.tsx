@@ -1,5 +1,4 @@
 import { Plus } from "lucide-react";
-import { useState } from "react";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
 import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField } from "#src/editor/shared/journeys/journey-fields.tsx";
@@ -13,16 +12,15 @@ export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const journeys = [...useSession(({ design }) => design.journeys).values()].filter(({ source }) => source === nodeId);
-  const [isTypingFirstRate, setIsTypingFirstRate] = useState(false);
   const open = (id: string | null): void => {
     if (id === null) return;
     selectJourney(session, id);
     showSettings(session, "journeys", id);
   };
-  if (journeys.length === 0 || isTypingFirstRate) {
+  if (journeys.length === 0) {
     return (
       <div className={styles["fields"]}>
-        <FirstRateField source={nodeId} onEditingChange={setIsTypingFirstRate} />
+        <FirstRateField source={nodeId} />
       </div>
     );
   }

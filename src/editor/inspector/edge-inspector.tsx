@@ -1,4 +1,4 @@
-import { ArrowDown, ArrowRight, ArrowUp } from "lucide-react";
+import { ArrowDown, ArrowUp } from "lucide-react";
 import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { renameEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
@@ -16,7 +16,6 @@ import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts"
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { findById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
-import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -29,7 +28,7 @@ import { EdgeJourneys } from "./edge-journeys.tsx";
 import { EdgeMetricList } from "./edge-metric-list.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
-import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { InspectorFrame } from "./inspector-frame.tsx";
 import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
 import { NodeList } from "./node-list.tsx";
 import { PerJourneySetting } from "./per-journey-setting.tsx";
@@ -61,22 +60,12 @@ const modes = [
 ] as const;
 
 export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element {
-  const session = useSessionCommands();
   const report = useSession((state) => findById(state.report?.edges, edge.id));
   const edgeName = connectionName(design, edge);
   const isCall = edge.drawnOnly !== true;
   const ends = lookUpAll(design.nodes, unique([edge.source, edge.target]));
   return (
-    <InspectorFrame
-      tile={
-        <PlainTile>
-          <ArrowRight size={18} />
-        </PlainTile>
-      }
-      title={edgeName}
-      subtitle={edge.name === undefined ? "Connection" : `Connection: ${edge.name}`}
-      onSimulateOutage={isCall ? () => simulateFailure(session, { type: "partition", target: edge.id }) : undefined}
-    >
+    <InspectorFrame title={edgeName} subtitle={edge.name === undefined ? "Connection" : `Connection: ${edge.name}`}>
       <AnalysisErrors design={design} id={edge.id} />
       {isCall ? (
         <CallSettings design={design} edge={edge} edgeName={edgeName} report={report} />

@@ -1,7 +1,7 @@
 import { type JSX, Suspense } from "react";
-import { inspectorSizeSlice } from "#src/editor/shared/show-settings.ts";
-import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsAnalyzed, useSession } from "#src/editor/ui-store/use-session.ts";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import styles from "./inspector-pane.module.css";
 import { type Inspected, useInspected } from "./use-inspected.ts";
@@ -10,27 +10,30 @@ const { Component: Inspector, preload } = preloadableComponent<{ readonly inspec
   async () => (await import("./inspector.tsx")).Inspector,
 );
 
-/** The sheet at the bottom of the analysis pane. It exists only while there's something to inspect. */
+/** Fills the analysis pane while there's something to inspect. */
 export function InspectorPane(): JSX.Element | null {
-  const session = useSessionCommands();
   const inspected = useInspected();
-  const isOpen = useUi(inspectorSizeSlice) === "open";
+  const isHidden = useUi(isInspectorHiddenSlice);
   const hasNodes = useSession(({ design }) => design.nodes.size > 0);
   useWhenIdle(useIsAnalyzed() && hasNodes, preload);
-  if (inspected === null) return null;
+  if (inspected === null || isHidden) return null;
   return (
-    <aside className={styles["sheet"]} aria-label="Inspector" data-region="inspector" data-open={isOpen}>
-      <button
-        type="button"
-        className={styles["grip"]}
-        aria-label={isOpen ? "Minimize inspector" : "Restore inspector"}
-        title={isOpen ? "Minimize inspector" : "Restore inspector"}
-        aria-expanded={isOpen}
-        onClick={() => uiStore(session).set(inspectorSizeSlice, isOpen ? "minimized" : "open")}
-      />
+    <aside ref={keepFocusInPane} className={styles["pane"]} aria-label="Inspector" data-region="inspector">
       <Suspense>
         <Inspector inspected={inspected} />
       </Suspense>
     </aside>
   );
+}
+
+/** If the inspector closes while it has the focus, moves the focus to the view that replaces it. */
+function keepFocusInPane(inspector: HTMLElement): () => void {
+  const pane = inspector.parentElement?.closest("aside");
+  return () => {
+    if (!inspector.contains(document.activeElement)) return;
+    queueMicrotask(() => {
+      if (document.activeElement !== document.body) return;
+      pane?.querySelector<HTMLElement>('[role="tab"][aria-selected="true"], header button')?.focus();
+    });
+  };
 }

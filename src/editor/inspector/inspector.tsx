@@ -1,4 +1,3 @@
-import { Route, SlidersHorizontal, StickyNote } from "lucide-react";
 import type { JSX } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
@@ -11,7 +10,7 @@ import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DesignInspector } from "./design-inspector.tsx";
 import { EdgeInspector } from "./edge-inspector.tsx";
-import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { InspectorFrame } from "./inspector-frame.tsx";
 import { JourneyInspector } from "./journey-inspector.tsx";
 import { MultiSelectionInspector } from "./multi-selection-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
@@ -20,25 +19,15 @@ import type { Inspected } from "./use-inspected.ts";
 export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX.Element {
   const design = useDesign();
   if (inspected.type === "design") {
-    const tile = (
-      <PlainTile>
-        <SlidersHorizontal size={18} />
-      </PlainTile>
-    );
     return (
-      <InspectorFrame tile={tile} title="Design settings" subtitle={design.name}>
+      <InspectorFrame title="Design settings" subtitle={design.name}>
         <DesignInspector />
       </InspectorFrame>
     );
   }
   if (inspected.type === "journey") {
-    const tile = (
-      <PlainTile>
-        <Route size={18} />
-      </PlainTile>
-    );
     return (
-      <InspectorFrame key={inspected.id} tile={tile} title={journeyName(design, inspected.id)} subtitle="Journey">
+      <InspectorFrame key={inspected.id} title={journeyName(design, inspected.id)} subtitle="Journey">
         <JourneyInspector id={inspected.id} />
       </InspectorFrame>
     );
@@ -75,15 +64,7 @@ const fieldLabels: { readonly [Type in Annotation["type"]]?: string } = {
 function AnnotationInspector({ annotation }: { readonly annotation: Annotation }) {
   const { run } = useSessionCommands();
   return (
-    <InspectorFrame
-      tile={
-        <PlainTile>
-          <StickyNote size={18} />
-        </PlainTile>
-      }
-      title={capitalize(annotationLabels[annotation.type])}
-      subtitle="Not included in the analysis"
-    >
+    <InspectorFrame title={capitalize(annotationLabels[annotation.type])} subtitle="Not included in the analysis">
       {annotation.type === "freehand" ? null : (
         <TextField
           label={fieldLabels[annotation.type] ?? "Text"}

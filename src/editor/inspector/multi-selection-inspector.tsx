@@ -1,20 +1,18 @@
-import { Boxes, Copy, Trash2 } from "lucide-react";
-import type { JSX, ReactNode } from "react";
+import { Copy, Trash2 } from "lucide-react";
+import type { JSX } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
-import type { Command, Design, DesignNode, JsonValue, ScenarioEffect, Settings } from "#src/core/design/document.ts";
+import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { addTo, idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { simulate } from "#src/editor/shared/simulate.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
-import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { ActionButton, InspectorFrame } from "./inspector-frame.tsx";
 import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
 import { NodeList } from "./node-list.tsx";
 import { groupSettings, mainSettingsOf } from "./setting-groups.ts";
@@ -30,32 +28,26 @@ interface MultiSelectionInspectorProps {
 
 /** Shows the actions for a multiple selection, and shared settings if all components have the same type. */
 export function MultiSelectionInspector({ design, nodes, edges }: MultiSelectionInspectorProps) {
-  const session = useSessionCommands();
   const selectedNodes = lookUpAll(design.nodes, [...nodes]);
   const [first] = selectedNodes;
   const isOneKind = selectedNodes.length > 1 && selectedNodes.every((node) => node.kind === first?.kind);
   const kind = isOneKind && first !== undefined ? catalog.get(first.kind) : undefined;
   const counts = formatSelectionCounts(selectedNodes.length, edges.size, nodes.size - selectedNodes.length);
   const totals = useSession(({ report }) => summarizeTotals(report, nodes));
-  const outages = selectedNodes
-    .filter((node) => catalog.get(node.kind)?.role !== "source")
-    .map(({ id }): ScenarioEffect => ({ type: "down", target: id }));
   return (
     <InspectorFrame
-      tile={
-        <PlainTile>
-          <Boxes size={18} />
-        </PlainTile>
-      }
       title={counts.length === 1 ? counts.join("") : `${nodes.size + edges.size} items`}
       subtitle={counts.length === 1 ? (kind?.title ?? formatKindCounts(selectedNodes)) : counts.join(", ")}
-      onSimulateOutage={outages.length === 0 ? undefined : () => simulate(session, outages)}
     >
       <div className={styles["section"]}>
         <p className={styles["quiet"]}>{totals}</p>
         <div className={styles["actions"]}>
-          <ActionButton id="duplicate" icon={<Copy size={14} />} label="Duplicate" />
-          <ActionButton id="delete" icon={<Trash2 size={14} />} label="Delete" />
+          <ActionButton id="duplicate" icon={<Copy size={14} />}>
+            Duplicate
+          </ActionButton>
+          <ActionButton id="delete" icon={<Trash2 size={14} />}>
+            Delete
+          </ActionButton>
         </div>
       </div>
       {kind === undefined || kind.form.length === 0 ? (
@@ -135,16 +127,6 @@ const setSettingOnNodes: Command<{
   readonly value: JsonValue | undefined;
 }> = (design, { ids, key, value }) =>
   applyEach(design, ids, (changed, id) => setNodeSetting(changed, { id, key, value }));
-
-function ActionButton({ id, icon, label }: { readonly id: string; readonly icon: ReactNode; readonly label: string }) {
-  const found = useAction(id);
-  if (found === null) return null;
-  return (
-    <Button size="small" icon={icon} disabled={found.disabledReason !== null} onClick={found.action.run}>
-      {label}
-    </Button>
-  );
-}
 
 function formatSelectionCounts(nodeCount: number, edges: number, annotations: number): readonly string[] {
   return [

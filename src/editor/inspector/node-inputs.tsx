@@ -1,22 +1,20 @@
 import { Maximize2, Minimize2 } from "lucide-react";
 import type { JSX } from "react";
-import { catalog, kindDirectory } from "#library/catalog.ts";
-import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
+import { catalog } from "#library/catalog.ts";
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
-import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
-import { recordName } from "#src/core/design/names.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
-import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
 import { isExpandable, toggleExpanded, useIsExpanded } from "#src/editor/shared/shard-view.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { ClientJourneys } from "./client-journeys.tsx";
 import { HostingField, OverrideNotice, ProductField } from "./deployment-fields.tsx";
 import styles from "./inspector.module.css";
+import { ActionButton } from "./inspector-frame.tsx";
 import { InspectorSection } from "./inspector-group.tsx";
 import { MachinePicker } from "./machine-picker.tsx";
 import type { NodeProps } from "./node-identity.tsx";
@@ -41,24 +39,12 @@ const shortLabels: Readonly<Record<string, string>> = {
   storedBytes: "Data size",
 };
 
-/** The inputs at the top of a component's inspector. */
-export function NodeInputs(props: NodeInputsProps): JSX.Element {
-  const { design, node, kind, form, names } = props;
+export function ProductInputs({ node, kind, names }: Omit<NodeInputsProps, "design" | "form">): JSX.Element | null {
   const deployment = names.includes("machine") ? kind.deployment(node.settings) : null;
-  const counts = names.filter((name) => countSettings.includes(name));
+  if (deployment === null && kind.presets.length === 0) return null;
+  if (kind.isContainer || kind.role === "source") return <ProductField node={node} kind={kind} />;
   return (
-    <>
-      {kind.role === "source" ? (
-        <InspectorSection title="Traffic">
-          <ClientJourneys nodeId={node.id} />
-        </InspectorSection>
-      ) : null}
-      {names.length === 0 ? (
-        <div className={styles["bar"]}>
-          <span className={styles["quiet"]}>A component has no capacity or latency until it has a type.</span>
-          <KindMenuButton design={design} node={node} label="Choose type" />
-        </div>
-      ) : null}
+    <InspectorSection title="Product" action={<ActionButton id="compare-with" variant="quiet" />}>
       <ProductField node={node} kind={kind} />
       {deployment?.isEmbedded ? <p className={styles["remark"]}>Runs on its caller's machine.</p> : null}
       {deployment === null || deployment.isEmbedded ? null : (
@@ -68,6 +54,23 @@ export function NodeInputs(props: NodeInputsProps): JSX.Element {
           <OverrideNotice node={node} kind={kind} />
         </>
       )}
+    </InspectorSection>
+  );
+}
+
+export function CapacityInputs(props: NodeInputsProps): JSX.Element {
+  const { design, node, kind, form, names } = props;
+  const counts = names.filter((name) => countSettings.includes(name));
+  const isClient = kind.role === "source";
+  return (
+    <InspectorSection title={isClient ? "Traffic" : kind.isContainer ? "Settings" : "Capacity"}>
+      {isClient ? <ClientJourneys nodeId={node.id} /> : null}
+      {names.length === 0 ? (
+        <div className={styles["bar"]}>
+          <span className={styles["quiet"]}>A component has no capacity or latency until it has a type.</span>
+          <KindMenuButton design={design} node={node} label="Choose type" />
+        </div>
+      ) : null}
       <Counts {...props} names={counts} />
       {names
         .filter((name) => !counts.includes(name) && !pickedSettings.includes(name))
@@ -80,7 +83,7 @@ export function NodeInputs(props: NodeInputsProps): JSX.Element {
             byteUnit={name === "memoryBytes" ? "MB" : undefined}
             segments={name === "workload" || name === "readFrom" ? choicesOf(kind, name) : undefined}
             layout={name === "workload" || name === "model" ? "fill" : undefined}
-            fallback={name === "workload" ? deployment?.workload : undefined}
+            fallback={name === "workload" ? kind.deployment(node.settings)?.workload : undefined}
             note={
               name === "hotShardShare" && form.values["shards"]
                 ? `${formatPercent(1 / Number(form.values["shards"]))} when even`
@@ -89,25 +92,16 @@ export function NodeInputs(props: NodeInputsProps): JSX.Element {
           />
         ))}
       {kind.isContainer ? <Contents design={design} node={node} /> : null}
-    </>
+    </InspectorSection>
   );
 }
 
-/** Shows an auto-sized count as the placeholder, and offers the count that meets the sizing policy. */
+/** Shows an auto-sized count as the placeholder. */
 function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Element {
   const session = useSessionCommands();
-  const isReadOnly = useIsReadOnly();
   const isExpanded = useIsExpanded(node.id);
   const instances = useInstances(node);
   const shards = replicatedShards(design, catalog, node.id);
-  const useCount = (field: "instancesNeeded" | "instancesRecommended"): number =>
-    Math.ceil(useSession(({ report }) => report?.nodes.find(({ id }) => id === node.id)?.[field] ?? 0) / shards);
-  const atTarget = useCount("instancesNeeded");
-  const needed = useCount("instancesRecommended");
-  const scale = (): void => {
-    const edit = { nodeSettings: { [node.id]: instanceCountSettings(node, kind, needed) } };
-    session.runOrNotify(`Scale ${recordName(node)}`, applyEdit, { edit, kinds: kindDirectory });
-  };
   const { instances: _, ...otherValues } = form.values;
   const layout = names.length > 1 ? "stacked" : undefined;
   const isDatabase = names.includes("shards");
@@ -141,15 +135,6 @@ function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Eleme
           ),
         )}
       </div>
-      {instances !== null && names.includes("instances") && !isDatabase && needed > instances.count && !isReadOnly ? (
-        <p className={styles["remark"]}>
-          {atTarget > instances.count ? "Above the utilization target." : "Overloaded if one instance fails."}
-          <button type="button" className={styles["link"]} onClick={scale}>
-            Scale to {instances.isAuto ? "at least " : ""}
-            {formatCount(needed)}
-          </button>
-        </p>
-      ) : null}
       {canExpand || isPerShard ? (
         <p className={styles["remark"]}>
           {isPerShard ? "Counts per shard. " : ""}

@@ -1,23 +1,33 @@
 import type { JSX } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { formatRiskCount } from "#src/core/risks/open-risks.ts";
-import { RiskCard } from "#src/editor/shared/risks/risk-card.tsx";
+import { formatRiskCount, isOverload } from "#src/core/risks/open-risks.ts";
+import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { useNodeRisks } from "#src/editor/shared/risks/use-risks.ts";
-import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
+import { showFindingsOf, showRisk } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
 
-/** Shows a component's worst risk, with a link to all of them. */
-export function NodeRisks({ id }: { readonly id: string }): JSX.Element {
+const maxRows = 2;
+
+/** Lists a component's worst risks, except for an overload, which its status already reports. */
+export function NodeRisks({ id }: { readonly id: string }): JSX.Element | null {
   const session = useSessionCommands();
   const risks = useNodeRisks(id);
-  const [worst] = risks;
+  const shown = risks.filter((risk) => !isOverload(risk)).slice(0, maxRows);
+  if (risks.length === 0) return null;
   return (
-    <div className={styles["risks"]}>
-      {worst === undefined ? null : <RiskCard key={findingKey(worst)} risk={worst} />}
-      {risks.length < 2 ? null : (
+    <div>
+      {shown.map((risk) => (
+        <RiskRow
+          key={findingKey(risk)}
+          severity={risk.severity}
+          title={risk.title}
+          onClick={() => showRisk(session, risk)}
+        />
+      ))}
+      {risks.length === shown.length ? null : (
         <button type="button" className={styles["link"]} onClick={() => showFindingsOf(session, id)}>
-          All {formatRiskCount(risks.length)} of this component
+          Show {formatRiskCount(risks.length)} of this component
         </button>
       )}
     </div>

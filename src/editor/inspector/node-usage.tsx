@@ -1,4 +1,3 @@
-import { Funnel } from "lucide-react";
 import type { JSX } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
@@ -11,7 +10,7 @@ import { capitalize, formatMoney, formatMultiple, formatUtilization, NO_VALUE } 
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
-import { InspectorSection } from "./inspector-group.tsx";
+import { InspectorGroup } from "./inspector-group.tsx";
 import styles from "./node-usage.module.css";
 
 /** Like the card, it describes a database's primaries or its replicas, whichever are busier. */
@@ -27,28 +26,20 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
   const scope = row.blockedBy === undefined ? `${subject}at ${load}` : formatNodeUtilization(design, row);
   const isPerInstance = Number(row.instances) > 1 && row.resources.some(({ resource }) => resource === "cpu");
   const notes = [
+    `${capitalize(scope)}.`,
     isPerInstance && "Machine resources are per instance.",
     card && describeHeldBackDemand(card),
     describeMemoryPressure(row.resources),
   ];
   return (
-    <div className={styles["usage"]}>
-      <InspectorSection title="Utilization" action={<small>{capitalize(scope)}</small>}>
+    <InspectorGroup title="Utilization" summary={row.resources.map(({ title }) => title).join(", ")}>
+      <div className={styles["usage"]}>
         <ul className={styles["resources"]} aria-label="Resources">
           {row.resources.map((resource) => {
             const { title, utilization } = resource;
-            const isLimit = title === row.limitingResource;
             return (
-              <li key={title} data-limit={isLimit}>
-                <span>
-                  {title}{" "}
-                  {isLimit ? (
-                    <mark>
-                      <Funnel size={10} />
-                      Limit
-                    </mark>
-                  ) : null}
-                </span>
+              <li key={title} data-limit={title === row.limitingResource}>
+                <span>{title}</span>
                 {/* Data that exceeds memory is read from disk, so it's no overload. */}
                 <Gauge
                   utilization={utilization}
@@ -61,8 +52,8 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
           })}
         </ul>
         <small>{joinNonEmpty(notes, " ")}</small>
-      </InspectorSection>
-    </div>
+      </div>
+    </InspectorGroup>
   );
 }
 
@@ -74,14 +65,10 @@ export function NodeBill({ id, name }: { readonly id: string; readonly name: str
   if (report === null || lines.length === 0) return null;
   const cost = componentCost(report, id);
   const isPartial = lines.some(({ monthlyCost }) => monthlyCost === null);
-  const total = (
-    <MetricLink metric={{ of: "component-cost", id, figure: "monthlyCost" }} label={`monthly cost of ${name}`} strong>
-      {cost === null ? "No estimate" : `${isPartial ? "At least " : ""}${formatMoney(cost)}`}
-    </MetricLink>
-  );
+  const total = cost === null ? "No estimate" : `${isPartial ? "At least " : ""}${formatMoney(cost)}`;
   return (
-    <div className={styles["usage"]}>
-      <InspectorSection title="Monthly cost" action={total}>
+    <InspectorGroup title="Monthly cost" summary={total}>
+      <div className={styles["usage"]}>
         <ul className={styles["bill"]} aria-label="Cost items">
           {lines.map((line) => (
             <li key={`${line.id} ${costLineTitle(line)}`} title={costLineTitle(line)}>
@@ -91,8 +78,15 @@ export function NodeBill({ id, name }: { readonly id: string; readonly name: str
             </li>
           ))}
         </ul>
-      </InspectorSection>
-    </div>
+        <MetricLink
+          metric={{ of: "component-cost", id, figure: "monthlyCost" }}
+          label={`monthly cost of ${name}`}
+          strong
+        >
+          {total}
+        </MetricLink>
+      </div>
+    </InspectorGroup>
   );
 }
 

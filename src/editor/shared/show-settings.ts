@@ -1,6 +1,9 @@
+import { useEffect } from "react";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { revealAnalysisPane } from "./pane-layout.ts";
 
 /** A request to open the inspector. Journeys and the design can't be selected on the canvas, so only this shows them. */
@@ -8,28 +11,27 @@ export type SettingsRequest =
   | { readonly table: "nodes" | "edges" | "journeys"; readonly id: string; readonly setting?: string }
   | { readonly table: "design"; readonly setting?: string };
 
-export const settingsRequestSlice = defineSlice<SettingsRequest | null>((session) => {
-  session.store.subscribe((state, before) => {
-    const isNewSelection = state.selectedNodes !== before.selectedNodes || state.selectedEdges !== before.selectedEdges;
-    if (isNewSelection || state.requestedPage !== before.requestedPage) closeSettings(session);
-  });
-  return null;
-});
+export const settingsRequestSlice = defineSlice<SettingsRequest | null>(() => null);
 
-/**
- * A minimized inspector shows only its header. It's "yielding" after a tab was opened, until the next selection, and
- * "minimized" until the user restores it.
- */
-export const inspectorSizeSlice = defineSlice<"open" | "yielding" | "minimized">((session) => {
-  const ui = uiStore(session);
-  session.store.subscribe((state, before) => {
-    if (ui.get(inspectorSizeSlice) === "minimized") return;
-    const isNewSelection = state.selectedNodes !== before.selectedNodes || state.selectedEdges !== before.selectedEdges;
-    if (state.requestedPage !== before.requestedPage) ui.set(inspectorSizeSlice, "yielding");
-    else if (isNewSelection) ui.set(inspectorSizeSlice, "open");
-  });
-  return "open";
-});
+/** True while the analysis takes the inspector's place, although something may be selected. */
+export const isInspectorHiddenSlice = defineSlice<boolean>(() => false);
+
+/** Shows the inspector for each new selection, and the analysis whenever the user requests a result. */
+export function useInspectorVisibility(): void {
+  const session = useSessionCommands();
+  useEffect(
+    () =>
+      session.store.subscribe((now, before) => {
+        const isNewSelection = now.selectedNodes !== before.selectedNodes || now.selectedEdges !== before.selectedEdges;
+        const isFirstRate = before.design.journeys.size === 0 && now.redaction === null && hasTraffic(now.design);
+        const wantsResult = isFirstRate || now.load !== before.load || now.requestedPage !== before.requestedPage;
+        if (!isNewSelection && !wantsResult) return;
+        closeSettings(session);
+        uiStore(session).set(isInspectorHiddenSlice, wantsResult);
+      }),
+    [session],
+  );
+}
 
 /** Opens the settings of a component, connection, or journey, and focuses `setting` if it's given. */
 export function showSettings(
@@ -54,8 +56,12 @@ export function closeSettings(session: Session): void {
   uiStore(session).set(settingsRequestSlice, null);
 }
 
-/** Shows the inspector in full, even if the pane is closed. */
-export function revealInspector(session: Session): void {
-  uiStore(session).set(inspectorSizeSlice, "open");
+/** Returns to the inspector of the current selection. A closed pane stays closed. */
+export function resumeInspector(session: Session): void {
+  uiStore(session).set(isInspectorHiddenSlice, false);
+}
+
+function revealInspector(session: Session): void {
+  resumeInspector(session);
   revealAnalysisPane();
 }

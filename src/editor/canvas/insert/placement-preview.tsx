@@ -11,6 +11,7 @@ import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { inkToolOf } from "../ink-tool.ts";
+import { DatabaseTargets } from "../shards/shard-overlays.tsx";
 import { clearDropPreview, dropComponent, previewDatabaseDrop, previewDrop } from "./drop-component.ts";
 import styles from "./placement-preview.module.css";
 
@@ -75,6 +76,7 @@ function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
     >
       {Icon === undefined ? null : <Icon size={20} />}
       {nodeSpec.preset === undefined ? catalog.get(nodeSpec.kind)?.title : productName(nodeSpec.preset)}
+      <DatabaseTargets kind={nodeSpec.kind} />
     </div>,
     document.body,
   );

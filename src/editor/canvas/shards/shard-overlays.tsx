@@ -1,28 +1,32 @@
 import { Maximize2, Plus } from "lucide-react";
-import { type JSX, useEffect, useMemo } from "react";
+import { type JSX, type ReactNode, useEffect, useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { recordName } from "#src/core/design/names.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { databaseAddition } from "#src/editor/shared/components/add-to-database.ts";
+import { mergeIntoDatabase, selectedOffer } from "#src/editor/shared/components/database-offer.ts";
 import { expandedNodeSlice, isExpandable, toggleExpanded } from "#src/editor/shared/shard-view.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
-import { CanvasPortal } from "../portals.tsx";
+import { boxStyle, CanvasPortal } from "../portals.tsx";
 import { preloadShardDiagram } from "./expanded-shards.tsx";
 import { followExpansion } from "./follow-expansion.ts";
 import styles from "./shard-overlays.module.css";
 
-/** The Expand button and command of the selected database, and the hint for dropping a shard or replica on one. */
+/** The buttons and commands that expand the selected database, or add the selected shard or replica to one. */
 export function ShardOverlays(): JSX.Element {
   const tools = useCanvasTools();
   const id = useSession(selectedDatabase);
-  useRegisteredActions(useMemo(() => [expandAction(tools.session)], [tools]));
+  useRegisteredActions(useMemo(() => [expandAction(tools.session), offerAction(tools)], [tools]));
   useEffect(() => followExpansion(tools), [tools]);
   return (
     <>
       {id === undefined ? null : <ExpandButton id={id} />}
-      <DropHint />
+      <OfferButton />
     </>
   );
 }
@@ -51,48 +55,104 @@ function expandAction(session: Session): Action {
   };
 }
 
+function offerAction({ session }: CanvasTools): Action {
+  return {
+    id: "add-to-database",
+    name: "Make this a shard or replica of a database",
+    group: "edit",
+    disabledReason: (state) => (selectedOffer(state) === null ? "Select a new Shard or Read replica." : null),
+    run() {
+      const offer = selectedOffer(session.store.getState());
+      if (offer === null) return;
+      const { node, database } = offer;
+      if (!session.runOrNotify(`Add ${recordName(node)} to ${recordName(database)}`, mergeIntoDatabase, offer)) return;
+      session.select([database.id], []);
+      focusItem(database.id);
+    },
+  };
+}
+
+function OfferButton(): JSX.Element | null {
+  const tools = useCanvasTools();
+  const offer = useSession(useShallow(selectedOffer));
+  const [edgeId] = useSession((state) => state.selectedEdges);
+  if (offer === null) return null;
+  const { node, label } = offer;
+  return (
+    <CardButton id={node.id} variant="offer" tabAfter={edgeId} onClick={offerAction(tools).run}>
+      {label}
+    </CardButton>
+  );
+}
+
 function ExpandButton({ id }: { readonly id: string }): JSX.Element | null {
   const { session } = useCanvasTools();
-  const box = useCanvas(({ boxes, expansion, detail, connection }) =>
-    expansion?.id === id || detail === "far" || connection !== null ? undefined : boxes.get(id),
-  );
-  const unitsPerPixel = useCanvas((state) => state.unitsPerPixel);
+  const isHidden = useCanvas(({ expansion, detail }) => expansion?.id === id || detail === "far");
   useEffect(preloadShardDiagram, []);
+  const expand = (): void => {
+    toggleExpanded(session, id);
+    focusItem(id);
+  };
+  return isHidden ? null : (
+    <CardButton id={id} variant="expand" shortcut="Shift+E" onClick={expand}>
+      <Maximize2 size={12} />
+      Expand
+    </CardButton>
+  );
+}
+
+interface CardButtonProps {
+  readonly id: string;
+  readonly variant: "expand" | "offer";
+  /** The selected item from which Tab moves to the button, if it isn't the card. */
+  readonly tabAfter?: string | undefined;
+  readonly shortcut?: string;
+  readonly onClick: () => void;
+  readonly children: ReactNode;
+}
+
+function CardButton({ id, variant, tabAfter = id, shortcut, onClick, children }: CardButtonProps): JSX.Element | null {
+  const box = useCanvas(({ boxes, connection }) => (connection === null ? boxes.get(id) : undefined));
+  const unitsPerPixel = useCanvas((state) => state.unitsPerPixel);
   if (box === undefined) return null;
   return (
     <CanvasPortal>
-      <button
-        type="button"
-        className={classNames(styles["expand"], "nodrag", "nopan")}
-        style={{ left: box.x + box.width, top: box.y + box.height, scale: unitsPerPixel }}
-        aria-keyshortcuts="Shift+E"
-        onClick={(event) => {
-          // The canvas would treat the click as one on its background, and clear the selection.
-          event.stopPropagation();
-          toggleExpanded(session, id);
-          focusItem(id);
-        }}
-      >
-        <Maximize2 size={12} />
-        Expand
-      </button>
+      <div className={styles["card"]} style={boxStyle(box)} data-chip-of={tabAfter}>
+        <button
+          type="button"
+          className={classNames(styles[variant], "nodrag", "nopan")}
+          style={{ scale: unitsPerPixel }}
+          aria-keyshortcuts={shortcut}
+          onClick={(event) => {
+            // The canvas would treat the click as one on its background, and clear the selection.
+            event.stopPropagation();
+            onClick();
+          }}
+        >
+          {children}
+        </button>
+      </div>
     </CanvasPortal>
   );
 }
 
-function DropHint(): JSX.Element | null {
+/** Outlines the databases that accept the component being placed, and labels the one under the pointer. */
+export function DatabaseTargets({ kind }: { readonly kind: string }): JSX.Element {
+  const nodes = useSession(({ design }) => design.nodes);
+  const boxes = useCanvas((state) => state.boxes);
   const drop = useCanvas((state) => state.databaseDrop);
-  const box = useCanvas(({ boxes, databaseDrop }) => (databaseDrop === null ? undefined : boxes.get(databaseDrop.id)));
   const unitsPerPixel = useCanvas((state) => state.unitsPerPixel);
-  if (drop === null || box === undefined) return null;
+  const targets = [...boxes].filter(([id]) => databaseAddition(nodes.get(id), kind) !== null);
   return (
     <CanvasPortal>
-      <div className={styles["dropTarget"]} style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
-        <span style={{ scale: unitsPerPixel }}>
-          <Plus size={12} />
-          {drop.label}
-        </span>
-      </div>
+      {targets.map(([id, box]) => (
+        <div key={id} className={styles["card"]} style={boxStyle(box)} data-database-target={id}>
+          <span style={{ scale: unitsPerPixel }}>
+            <Plus size={12} />
+            {drop?.id === id ? drop.label : "Add here"}
+          </span>
+        </div>
+      ))}
     </CanvasPortal>
   );
 }

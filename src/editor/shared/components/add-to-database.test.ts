@@ -8,7 +8,7 @@ test("a shard or replica increments the database's setting", () => {
   expect(databaseAddition(database({}), "shard")).toEqual({ label: "Add a shard to db", settings: { shards: 2 } });
   expect(databaseAddition(database({ shards: 4, replicasPerShard: 1 }), "read-replica")).toEqual({
     label: "Add a replica to each shard of db",
-    settings: { shards: 4, replicasPerShard: 2 },
+    settings: { replicasPerShard: 2 },
   });
 });
 

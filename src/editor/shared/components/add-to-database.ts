@@ -1,11 +1,13 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { setSettings } from "#src/core/design/commands/setting-commands.ts";
-import type { DesignNode, Settings } from "#src/core/design/document.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command, DesignNode, Settings } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { Session } from "#src/editor/session/session.ts";
 
 /** The component types that become a setting of the database that they're added to. */
-const additions: ReadonlyMap<string, { readonly setting: string; readonly noun: string }> = new Map([
+export const additions: ReadonlyMap<string, { readonly setting: string; readonly noun: string }> = new Map([
   ["shard", { setting: "shards", noun: "shard" }],
   ["read-replica", { setting: "replicasPerShard", noun: "replica" }],
 ]);
@@ -13,6 +15,7 @@ const additions: ReadonlyMap<string, { readonly setting: string; readonly noun: 
 export interface DatabaseAddition {
   /** The undo label and drop hint: "Add a shard to Orders". */
   readonly label: string;
+  /** Only the settings that change. */
   readonly settings: Settings;
 }
 
@@ -28,19 +31,22 @@ export function databaseAddition(node: DesignNode | undefined, kind: string | un
     label: `Add a ${addition.noun} to ${target}${recordName(node)}`,
     settings: {
       // Like a drawn replica, the first one serves reads unless the user has routed them.
-      ...(isReplica && !settings[field.name] && { readFrom: "replicas" }),
-      ...settings,
+      ...(isReplica && !settings[field.name] && { readFrom: userSettings(node)["readFrom"] ?? "replicas" }),
       [field.name]: Number(settings[field.name] ?? field.defaultValue) + 1,
     },
   };
 }
 
+export const applyAddition: Command<{ readonly id: string; readonly kind: string }> = (design, { id, kind }) => {
+  const changes = Object.entries(databaseAddition(design.nodes.get(id), kind)?.settings ?? {});
+  return applyEach(design, changes, (next, [key, value]) => setSetting(next, { id, key, value, kinds: kindDirectory }));
+};
+
 /** Adds a shard or replica to a database and selects it. Returns false if the types don't combine. */
 export function addToDatabase(session: Session, id: string, kind: string): boolean {
   const addition = databaseAddition(session.store.getState().design.nodes.get(id), kind);
   if (addition === null) return false;
-  if (session.runOrNotify(addition.label, setSettings, { id, settings: addition.settings, kinds: kindDirectory }))
-    session.select([id], []);
+  if (session.runOrNotify(addition.label, applyAddition, { id, kind })) session.select([id], []);
   return true;
 }
 

@@ -1,0 +1,33 @@
+import type { JSX } from "react";
+import { describeNodeLoad } from "#src/core/metrics/text/lead-sentence.ts";
+import { describeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
+import styles from "./node-usage.module.css";
+
+export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null {
+  const design = useDesign();
+  const report = useSession((state) => state.report);
+  const row = findById(withReplicaLoads(report?.nodes ?? []), id);
+  if (report === null || row === undefined) return null;
+  const state = loadStateOf(row);
+  const rate = row.demandPerSecond > 0 ? formatRateOf(row.demandPerSecond) : "no traffic";
+  const limit = row.blockedBy === undefined && row.limitingResource;
+  return (
+    <section className={styles["status"]} aria-label="Status" data-state={state}>
+      <p>{describeNodeLoad(row, report.limitDigits) ?? `It gets ${rate}.`}</p>
+      {row.demandUtilization > 0 ? (
+        <>
+          <Gauge utilization={row.demandUtilization} state={state} />
+          <small>
+            {capitalize(describeUtilization(design, row))}
+            {limit ? `, limited by ${inSentence(limit)}` : ""}
+          </small>
+        </>
+      ) : null}
+    </section>
+  );
+}
