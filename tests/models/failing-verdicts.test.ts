@@ -5,7 +5,7 @@ import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { headlineNotice } from "#src/core/metrics/text/headline-notice.ts";
+import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { shortVerdict } from "#src/core/metrics/text/short-verdict.ts";
 import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { verdictBanner } from "#src/io/report/sections/verdict.ts";
@@ -20,7 +20,7 @@ function viewsOf(design: Design) {
     report,
     banner: verdictBanner({ design, report }),
     tiles: headlineTiles(design, report, null),
-    notice: headlineNotice(design, report, null),
+    lead: leadSentence(design, report),
     hasOverloadedCard: loadsAt(prepared.value, 1).parts.some((node) => loadStateOf(node) === "over"),
   };
 }
@@ -130,10 +130,10 @@ it("shows Pass and check marks only if there's an SLO or a budget", () => {
 describe("coverage", () => {
   it("replaces the verdict if traffic misses most components", () => {
     const design = sketchFrom("users 500/s p99 < 200ms -> nginx\norders api -> postgres, redis\ncart api -> mysql");
-    const { report, banner, tiles, notice } = viewsOf(design);
+    const { report, banner, tiles, lead } = viewsOf(design);
     expect(report.verdict).toMatchObject({ passed: true, coverage: { reached: 1, total: 6, isPartial: true } });
-    expect(notice?.text).toMatch(/^The analysis covers 1 of 6\scomponents: no traffic reaches/);
-    expect(banner).toMatchObject({ label: "No verdict", text: notice?.text });
+    expect(lead.detail).toMatch(/^The analysis covers 1 of 6\scomponents: no traffic reaches/);
+    expect(banner).toMatchObject({ label: "No verdict", text: lead.detail });
     expect(shortVerdict(design, report)?.text).toBe(tiles.throughput.detail);
     expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
   });
@@ -217,11 +217,11 @@ describe("a timeout below every capacity limit", () => {
   const slow = "report service 40000 ms";
 
   it.each([slow, `menu service, ${slow}`])("replaces max throughput with the cause for %s", (targets) => {
-    const { report, tiles, banner, notice } = viewsOf(sketchFrom(`users reads 5/s -> aws api gateway -> ${targets}`));
+    const { report, tiles, banner, lead } = viewsOf(sketchFrom(`users reads 5/s -> aws api gateway -> ${targets}`));
     expect(maxThroughputOf(report)).toBeNull();
     expect(tiles.throughput).toMatchObject({ label: "Max throughput", value: "–", status: "missed" });
     expect(banner).toMatchObject({ text: expect.stringMatching(cause), detail: "" });
-    expect(notice?.text).toMatch(cause);
+    expect(lead.detail).toMatch(cause);
   });
 
   it("isn't named if a rate limit causes the errors", () => {
@@ -243,8 +243,8 @@ describe("a timeout below every capacity limit", () => {
   });
 
   it("attributes a missed latency SLO to the errors", () => {
-    const { notice } = viewsOf(sketchFrom(`users reads 100/s p99 < 500ms -> aws api gateway -> menu service, ${slow}`));
-    expect(notice?.text).toContain("misses its SLO because 50% of requests fail");
-    expect(notice?.text).toMatch(cause);
+    const { lead } = viewsOf(sketchFrom(`users reads 100/s p99 < 500ms -> aws api gateway -> menu service, ${slow}`));
+    expect(lead.detail).toContain("misses its SLO because 50% of requests fail");
+    expect(lead.detail).toMatch(cause);
   });
 });

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { headlineInSteps, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { headlineNotice } from "#src/core/metrics/text/headline-notice.ts";
+import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
@@ -16,7 +16,7 @@ test.each(realisticDesigns)("the details of $id change nothing that its headline
   analysis.value.withScaling();
   const shown = (report: HeadlineReport) => ({
     tiles: [null, ...design.journeys.keys()].map((id) => headlineTiles(design, report, id)),
-    notice: headlineNotice(design, report, null),
+    lead: leadSentence(design, report),
     bottlenecks: bottleneckRows(design, report, 3),
     caches: report.nodes.map(({ cache }) => cache),
     shards: report.data.sharding,

@@ -6,7 +6,8 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { describeActionLimit, formatActionCost, type TopAction, topActions } from "./top-actions.ts";
+import { formatActionCost } from "./lead-fix.ts";
+import { describeActionLimit, type TopAction, topActions } from "./top-actions.ts";
 
 type Nodes = Readonly<Record<string, readonly [kind: string, settings?: object]>>;
 

@@ -11,7 +11,6 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { ascending, joinNonEmpty, runToEnd } from "#src/core/util/collections.ts";
-import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
@@ -56,7 +55,7 @@ const maxFullySearchedNodes = maxAnalyzedNodes / 40;
  * @param shown the report that the reader sees, which a short simulation may have refined
  */
 export function topActions(state: SolvedState, shown: AnalysisReport = refinedReport(state)): readonly TopAction[] {
-  const budget = new VariantBudget(Math.max(1, maxAnalyzedNodes / state.design.nodes.size));
+  const budget = actionBudget(state.design);
   const actions: TopAction[] = [];
   const topics = new Set<string>();
   let current = { state, shown };
@@ -70,7 +69,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
     if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
     if (actions.length === maxActions) break;
     const step = isFailing
-      ? bestCorrection(current.state, current.shown, budget)
+      ? (bestCorrections(current.state, current.shown, budget, 1)[0] ?? null)
       : firstImprovement(current.state, current.shown, budget, topics);
     if (step === null && isFailing) {
       if (actions.length > 0 && budget.isExhausted) break;
@@ -82,15 +81,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       break;
     } else {
       const { proposal, variant } = step;
-      const change = { before: current.shown, after: step.refined().metrics() };
-      const warnings = runToEnd(describeWorsenedAnswers(current.state, variant.design)).join(" ").slice(0, -1);
-      actions.push({
-        title: proposal.title,
-        benefit: joinNonEmpty([describeBenefit(variant.design, proposal.risks, change), warnings], ". "),
-        monthlyCost: addedCost(proposal, change),
-        riskKeys: proposal.risks.map(findingKey),
-        edits: proposal.edits,
-      });
+      actions.push(actionOf(current.state, current.shown, step));
       if (budget.isExhausted || actions.length === maxActions) break;
       topics.add(proposal.topic);
       // Risks cost much more than metrics, and only the next action needs all of them.
@@ -104,7 +95,28 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
   return actions;
 }
 
-function addedCost({ edits }: Proposal, { before, after }: ReportChange): number | null {
+export function actionBudget({ nodes }: Design): VariantBudget {
+  return new VariantBudget(Math.max(1, maxAnalyzedNodes / nodes.size));
+}
+
+/** Returns changes that each bring a failing design closer to passing, best first. */
+export function alternativeCorrections(state: SolvedState, shown: AnalysisReport, count: number): readonly TopAction[] {
+  return bestCorrections(state, shown, actionBudget(state.design), count).map((step) => actionOf(state, shown, step));
+}
+
+function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant, refined }: Step): TopAction {
+  const change = { before: shown, after: refined().metrics() };
+  const warnings = runToEnd(describeWorsenedAnswers(state, variant.design)).join(" ").slice(0, -1);
+  return {
+    title: proposal.title,
+    benefit: joinNonEmpty([describeBenefit(variant.design, proposal.risks, change), warnings], ". "),
+    monthlyCost: addedCost(proposal, change),
+    riskKeys: proposal.risks.map(findingKey),
+    edits: proposal.edits,
+  };
+}
+
+export function addedCost({ edits }: Pick<Proposal, "edits">, { before, after }: ReportChange): number | null {
   const [from, to] = [before.cost.monthlyTotal, after.cost.monthlyTotal];
   const addsUnpriced = edits.some(({ newNodes = [] }) =>
     newNodes.some(({ id }) => !itemById(after.nodes, id)?.monthlyCost),
@@ -117,13 +129,6 @@ export function describeActionLimit({ nodes }: Design): string {
   return nodes.size > maxFullySearchedNodes
     ? `Above ${maxFullySearchedNodes} components, only the first few changes are checked, so other actions may help more.`
     : "";
-}
-
-/** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */
-export function formatActionCost({ monthlyCost }: Pick<TopAction, "monthlyCost">): string {
-  if (monthlyCost === null) return "Not priced";
-  if (Math.abs(monthlyCost) < 0.5) return "No added cost";
-  return `${monthlyCost > 0 ? "+" : "Saves "}${formatMoney(Math.max(1, Math.abs(monthlyCost)))}/month`;
 }
 
 interface Step {
@@ -148,8 +153,8 @@ function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudge
   return { proposal, variant, complete, refined: once(() => refineMetrics({ analysis, catalog, report: complete() })) };
 }
 
-/** Returns the cheapest change that makes the design pass, or else the one that gets closest. */
-function bestCorrection(state: SolvedState, shown: AnalysisReport, budget: VariantBudget): Step | null {
+/** Returns the cheapest changes that make the design pass, and then those that get closest. */
+function bestCorrections(state: SolvedState, shown: AnalysisReport, budget: VariantBudget, count: number): Step[] {
   const before = state.report;
   const steps: Step[] = [];
   for (const proposal of corrections(state, shown, budget)) {
@@ -160,14 +165,15 @@ function bestCorrection(state: SolvedState, shown: AnalysisReport, budget: Varia
       steps.push(step);
   }
   const costOf = ({ variant }: Step): number => variant.report().cost.monthlyTotal ?? 0;
-  const best = steps
-    .sort(ascending(costOf))
-    .reduce<Step | null>(
-      (chosen, step) =>
-        chosen === null || isCloserToPassing(step.variant.report(), chosen.variant.report()) ? step : chosen,
-      null,
+  const ranked: Step[] = [];
+  for (let left = steps.sort(ascending(costOf)); left.length > 0 && ranked.length < count; ) {
+    const best = left.reduce((chosen, step) =>
+      isCloserToPassing(step.variant.report(), chosen.variant.report()) ? step : chosen,
     );
-  return best !== null && isCloserToPassing(best.refined().metrics(), shown) ? best : null;
+    ranked.push(best);
+    left = left.filter(({ proposal }) => proposal.topic !== best.proposal.topic);
+  }
+  return ranked.filter((step) => isCloserToPassing(step.refined().metrics(), shown));
 }
 
 /** Saving less than this fraction of another cause's downtime shouldn't rank above the advice for that cause. */
@@ -237,3 +243,5 @@ function isCloserToPassing(first: AnalysisReport, second: AnalysisReport): boole
   }
   return false;
 }
+
+export { formatActionCost } from "./lead-fix.ts";

@@ -25,7 +25,9 @@ export const idleAnalyses = {
   answers: idleAnalysis,
   whatIf: idleAnalysis,
   backing: idleAnalysis,
-  assumptions: idleAnalysis,
+  questions: idleAnalysis,
+  fixes: idleAnalysis,
+  nodeFixes: idleAnalysis,
   fix: idleAnalysis,
   guess: idleAnalysis,
   machines: idleAnalysis,
@@ -99,11 +101,12 @@ export function createBackgroundAnalyses(store: StoreApi<SessionState>, engine: 
     carryOverResults(revision: number): void {
       const state = getState();
       for (const run of runs.values()) if (run.revision === state.modelRevision) run.revision = revision;
-      for (const type of ["plan", "whatIf", "backing", "assumptions"] as const) {
+      for (const type of ["plan", "whatIf", "backing"] as const) {
         const { result } = state[type];
         if (result?.revision === state.modelRevision) update(type, { result: { ...result, revision } });
       }
-      for (const type of ["likely", "answer", "answers", "fix", "scaling"] as const) stop(type);
+      for (const type of ["likely", "answer", "answers", "questions", "fixes", "nodeFixes", "fix", "scaling"] as const)
+        stop(type);
     },
   };
 }

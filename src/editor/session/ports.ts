@@ -1,8 +1,8 @@
 import type { FixEffect, FixOptions } from "#src/core/advice/fix-effect.ts";
+import type { LeadFix } from "#src/core/advice/lead-fix.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
-import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
-import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-guesses.ts";
+import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
@@ -12,7 +12,7 @@ import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/sca
 import type { MachineOutcome, MachineTrialOptions } from "#src/core/planning/try-machines.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import type { LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import type { Result } from "#src/core/util/result.ts";
@@ -247,9 +247,11 @@ export type BackgroundAnalysisQuery =
     })
   | (Conditions & { readonly type: "answer"; readonly question: WhatIfQuestion })
   | { readonly type: "answers"; readonly load: number }
-  | (Conditions & { readonly type: "whatIf" | "backing" | "assumptions" })
+  | { readonly type: "questions"; readonly load: number; readonly inputs: readonly RankedInput[] }
+  | (Conditions & { readonly type: "whatIf" | "backing" | "fixes" })
+  | (Conditions & { readonly type: "nodeFixes"; readonly node: string })
   | ({ readonly type: "fix" } & FixOptions)
-  | ({ readonly type: "guess" } & GuessTrialOptions)
+  | { readonly type: "guess"; readonly load: number; readonly text: string; readonly edges: readonly string[] }
   | ({ readonly type: "machines" } & MachineTrialOptions)
   | ({ readonly type: "trials" } & ExperimentOptions);
 
@@ -266,11 +268,14 @@ export interface BackgroundResults {
   readonly whatIf: WhatIf;
   /** The likely ranges, fixes, and top actions of a report. */
   readonly backing: SupportingAnalysis;
-  /** The guesses that can change the verdict. */
-  readonly assumptions: VerdictChanges;
+  readonly questions: readonly Question[];
+  /** The fixes for the design's main problem. */
+  readonly fixes: readonly LeadFix[];
+  /** The fixes for the inspected component. */
+  readonly nodeFixes: readonly LeadFix[];
   readonly fix: FixEffect;
-  /** The traffic and utilization for each alternative to an inferred value. */
-  readonly guess: readonly (GuessOutcome | null)[];
+  /** The result of a typed answer to a question. Null if the answer is invalid. */
+  readonly guess: AnswerResult | null;
   readonly machines: readonly (MachineOutcome | null)[];
   /** The effect of each scaling optimization in the guide. */
   readonly trials: readonly OptimizationExperiment[];

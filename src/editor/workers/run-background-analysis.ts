@@ -1,6 +1,5 @@
 import { computeFixEffect } from "#src/core/advice/fix-effect.ts";
 import { runSupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
-import { findVerdictChanges, tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
@@ -109,6 +108,11 @@ async function computeResult(
       const { answerSaved } = await import("#src/core/advice/questions/answer-saved.ts");
       return withProgress(answerSaved(solve()));
     }
+    case "fixes":
+    case "nodeFixes": {
+      const { componentFixes, leadFixes } = await import("#src/core/advice/lead-fixes.ts");
+      return type === "nodeFixes" ? componentFixes(solve(true), question.node) : leadFixes(solve(true));
+    }
     case "whatIf": {
       const analysis = prepare();
       const outages = withProgress(assessOutages(analysis, catalog, { load, withSpared: true }));
@@ -116,12 +120,15 @@ async function computeResult(
     }
     case "backing":
       return unwrap(runSupportingAnalysis(design, catalog, question));
-    case "assumptions":
-      return findVerdictChanges(solve(true));
     case "trials":
       return unwrap(withProgress(runTrials(design, catalog, question)));
-    case "guess":
-      return tryAlternatives(design, catalog, question);
+    case "questions":
+    case "guess": {
+      const { previewAnswer, questionsOf } = await import("#src/io/design-questions.ts");
+      return type === "guess"
+        ? previewAnswer(solve(), question.text, question.edges)
+        : questionsOf(solve(), question.inputs);
+    }
     case "machines":
       return tryMachines(design, catalog, question);
     case "fix":

@@ -107,6 +107,7 @@ function findOverloadedNode(
   design: Design,
   report: HeadlineReport,
   isPreferred: (id: string) => boolean = () => true,
+  prefersSet = true,
 ): { readonly node: string; readonly isAssumed: boolean } | null {
   // If a caller is saturated only because it blocks on a callee, the callee is the cause.
   const causes = new Map(
@@ -118,7 +119,15 @@ function findOverloadedNode(
     return { node: cause, isAssumed: hasAssumedLimit(design, report, cause) };
   });
   const preferred = overloads.filter(({ node }) => isPreferred(node));
-  return preferred.find(({ isAssumed }) => !isAssumed) ?? preferred[0] ?? overloads[0] ?? null;
+  return preferred.find(({ isAssumed }) => prefersSet && !isAssumed) ?? preferred[0] ?? overloads[0] ?? null;
+}
+
+/** Returns the overloaded component to name first. Failed requests matter more than delayed messages. */
+export function mainOverloadOf(design: Design, report: HeadlineReport, prefersSet = true): NodeHeadline | undefined {
+  const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
+  const failsRequests = report.journeys.some(({ saturated }) => saturated);
+  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !background.has(id), prefersSet);
+  return itemById(report.nodes, overload?.node);
 }
 
 /** Whether the design is overloaded only at components whose capacity is a default or a guess. */
@@ -168,9 +177,10 @@ export function describePartialCoverage(design: Design, { coverage }: Verdict): 
 
 const limitNames = { quota: "quota", estimate: "estimated limit", configured: "rate limit" } as const;
 
-function formatExceededLimit(
+export function formatExceededLimit(
   design: Design,
   { id, rateLimit, arrivalsPerSecond, demandPerSecond, limitBasis = "quota", resources = [] }: NodeHeadline,
+  subject = nodeName(design, id),
 ): string {
   // An overloaded caller holds back part of the demand, and the card shows only what arrives.
   const verb = arrivalsPerSecond < 0.99 * demandPerSecond ? "would get" : "gets";
@@ -179,12 +189,16 @@ function formatExceededLimit(
     quota?.resource === "quota" && quota.unit !== "req/s"
       ? `of ${formatNumber(quota.available)} ${quota.unit} allows`
       : "is";
-  return `${nodeName(design, id)} ${verb} ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+  return `${subject} ${verb} ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+}
+
+export function mostThrottledOf({ nodes }: HeadlineReport): NodeHeadline | undefined {
+  return maxBy(nodes.filter(isThrottled), (node) => node.offeredUtilization);
 }
 
 /** Returns a sentence about the most throttled component, or null if there is none. */
-export function describeThrottling(design: Design, { nodes }: HeadlineReport): string | null {
-  const node = maxBy(nodes.filter(isThrottled), (item) => item.offeredUtilization);
+export function describeThrottling(design: Design, report: HeadlineReport): string | null {
+  const node = mostThrottledOf(report);
   return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
 }
 
@@ -242,14 +256,10 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
     return worst === undefined ? null : formatSlo(design, worst);
   }
-  // Failed requests matter more than delayed messages.
-  const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
-  const failsRequests = journeys.some(({ saturated }) => saturated);
-  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !background.has(id));
-  const overloaded = itemById(report.nodes, overload?.node);
+  const overloaded = mainOverloadOf(design, report);
   if (overloaded?.limitBasis !== undefined && !overloaded.saturated) return formatExceededLimit(design, overloaded);
-  if (overload !== null)
-    return `${nodeName(design, overload.node)} is saturated${overload.isAssumed ? " at its assumed capacity" : ""}`;
+  if (overloaded !== undefined)
+    return `${nodeName(design, overloaded.id)} is saturated${hasAssumedLimit(design, report, overloaded.id) ? " at its assumed capacity" : ""}`;
   const { id = "", answeredRatio = 0 } = journeys.find(isStalled) ?? {};
   return `${journeyName(design, id)} ${answeredRatio > 0 ? "is overloaded" : "completes no requests"}`;
 }

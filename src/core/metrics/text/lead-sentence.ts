@@ -1,0 +1,183 @@
+import { formatOmissions } from "#src/core/compile/results/omissions.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { findById, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { digitsOfLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { required } from "#src/core/util/required.ts";
+import { hasAssumedLimit } from "../assumed-limits.ts";
+import { formatMaxThroughput, isLimitPending, limitsOf, peakRateOf, unlimitedUpTo } from "../headline-metrics.ts";
+import { describeUnsolved } from "./describe-unsolved.ts";
+import {
+  describePartialCoverage,
+  describeThrottling,
+  describeUnprocessed,
+  formatExceededLimit,
+  formatFailure,
+  formatLimitCause,
+  formatRateAtLoad,
+  formatVerdict,
+  mainOverloadOf,
+  mostThrottledOf,
+  verdictStatus,
+} from "./format-verdict.ts";
+import { formatLimitingResource } from "./utilization-text.ts";
+
+/** The answer that the editor, the CLI, and the report open with. Each text is made of whole sentences. */
+export interface LeadSentence {
+  readonly tone: "plain" | "near" | "over";
+  readonly title: string;
+  /** The evidence for a problem, or the first limit of a healthy design. */
+  readonly detail: string;
+  readonly caveat: string | null;
+  /** The ID of the component that the answer is about. */
+  readonly node: string | null;
+}
+
+type Answer = Omit<LeadSentence, "caveat"> & { readonly note?: string };
+
+export function leadSentence(design: Design, report: HeadlineReport): LeadSentence {
+  const { note, ...answer } = answerOf(design, report);
+  const caveats = [
+    note,
+    peakRateOf(report) > 0 && describePartialCoverage(design, report.verdict),
+    describeUnprocessed(design, report),
+    !report.verdict.overloaded && describeThrottling(design, report),
+    report.omitted && formatOmissions(design, report.omitted),
+  ].filter((sentence) => sentence !== answer.detail);
+  return { ...answer, caveat: joinNonEmpty(caveats, " ") || null };
+}
+
+export function formatLead(design: Design, report: HeadlineReport): string {
+  const { title, detail, caveat } = leadSentence(design, report);
+  return joinNonEmpty([title, detail, caveat], " ");
+}
+
+export function needsFix({ verdict, nodes }: HeadlineReport): boolean {
+  return !verdict.passed || nodes.some(isThrottled);
+}
+
+function answerOf(design: Design, report: HeadlineReport): Answer {
+  const { verdict } = report;
+  const warn = (title: string, detail: string): Answer => ({ tone: "near", title, detail, node: null });
+  const unsolved = describeUnsolved(design, report);
+  if (unsolved !== null) return warn(`${unsolved.summary}.`, `${unsolved.cause}.`);
+  if (!verdict.passed) return failureOf(design, report);
+  if (peakRateOf(report) === 0)
+    return { tone: "plain", title: "No traffic yet.", detail: "Set a request rate to find the limits.", node: null };
+  const coverage = describePartialCoverage(design, verdict);
+  if (coverage !== null) return warn("Traffic misses part of this design.", coverage);
+  const throttled = mostThrottledOf(report);
+  if (throttled === undefined) return healthyAnswer(design, report);
+  const title = `${nodeName(design, throttled.id)} ${throttled.limitBasis === "estimate" ? "may reject" : "rejects"} requests.`;
+  return { ...warn(title, `${formatExceededLimit(design, throttled)}.`), node: ownerId(throttled.id) };
+}
+
+const failureTitles: Readonly<Record<string, string>> = {
+  "Unbounded loop": "Calls loop forever",
+  Failing: "Requests fail",
+  Overloaded: "Requests fail",
+  Unstable: "Retries make this design unstable",
+  "May be unstable": "Retries may make this design unstable",
+};
+
+function failureOf(design: Design, report: HeadlineReport): Answer {
+  const { overloaded, unboundedLoopEdge, collapse, failing } = report.verdict;
+  // The first to saturate is the component that a lower load names as the first limit.
+  const cause = overloaded && unboundedLoopEdge === undefined ? mainOverloadOf(design, report, false) : undefined;
+  if (cause !== undefined) return overloadAnswer(design, report, cause);
+  const verdict = formatVerdict(design, report);
+  const node = collapse?.node ?? failing?.timeout?.callee;
+  // A name or "p99" keeps its case.
+  const detail = `${formatFailure(design, report)}.`.replace(/^(availability of|monthly cost is) /, capitalize);
+  return {
+    tone: verdictStatus(design, report) === "missed" ? "over" : "near",
+    title: `${failureTitles[verdict] ?? verdict}.`,
+    detail,
+    node: node === undefined ? null : ownerId(node),
+  };
+}
+
+function overloadAnswer(design: Design, report: HeadlineReport, cause: NodeHeadline): Answer {
+  const node = ownerId(cause.id);
+  const others = overloadedComponents(report).filter((id) => id !== node);
+  const notes = [
+    hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
+    others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
+  ];
+  return {
+    tone: "over",
+    title: `${nodeName(design, node)} is overloaded.`,
+    detail: describeOverload(design, report, cause),
+    note: joinNonEmpty(notes, " "),
+    node,
+  };
+}
+
+/** Returns the IDs of the components that are overloaded by their own work, and not by waiting for another. */
+export function overloadedComponents({ nodes }: HeadlineReport): readonly string[] {
+  return unique(nodes.filter(isOverloaded).map(({ id, blockedBy }) => ownerId(blockedBy ?? id)));
+}
+
+function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
+  if (cause.limitBasis !== undefined && !cause.saturated) return `${formatExceededLimit(design, cause, "It")}.`;
+  const card = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
+  const point = report.breakingLoads.find(({ node }) => node === cause.id);
+  if (point?.edge != null && point.load <= report.load)
+    return `It runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
+  const load = card.demandUtilization >= 1 ? describeNodeLoad(card, report.limitDigits) : null;
+  return (
+    load ?? `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`
+  );
+}
+
+/**
+ * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit, or if
+ * its utilization only measures the wait for another.
+ */
+export function describeNodeLoad(row: NodeLoad, minDigits?: HeadlineReport["limitDigits"]): string | null {
+  const { demandPerSecond, demandUtilization, blockedBy } = row;
+  const capacity = demandPerSecond / demandUtilization;
+  if (blockedBy !== undefined || !(capacity > 0 && Number.isFinite(capacity))) return null;
+  const digits = digitsOfLimit(capacity, { digits: minDigits, loads: [demandPerSecond] });
+  const demand = formatRateOf(demandPerSecond);
+  const verb = demandUtilization < 1 ? "can handle" : "handles";
+  return `It gets ${demand} and ${verb} about ${withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }))}.`;
+}
+
+/** Drops the unit of the second rate in a sentence, if it repeats that of the first. */
+function withoutUnitOf(first: string, second: string): string {
+  const unit = first.slice(first.search(/\s\S+$/));
+  return second.endsWith(unit) ? second.slice(0, -unit.length) : second;
+}
+
+function healthyAnswer(design: Design, report: HeadlineReport): Answer {
+  const rate = formatRateOf(sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond));
+  const slos = report.verdict.slos.length === 0 ? "" : ` and ${inSentence(formatVerdict(design, report))}`;
+  const node = limitsOf(report).loadLimit?.node;
+  const isAtLimit = verdictStatus(design, report) === "near";
+  return {
+    tone: isAtLimit ? "near" : "plain",
+    title: isAtLimit ? `Has no headroom at ${rate}.` : `Handles ${rate}${slos}.`,
+    detail: describeFirstLimit(design, report, rate),
+    node: node == null ? null : ownerId(node),
+  };
+}
+
+function describeFirstLimit(design: Design, report: HeadlineReport, rate: string): string {
+  if (isLimitPending(report)) return "Finding the first limit.";
+  const checked = unlimitedUpTo(report);
+  if (checked !== null) return `With auto-sizing, there's no limit up to ${formatRateAtLoad(report, checked)}.`;
+  const { loadLimit } = limitsOf(report);
+  if (loadLimit === null) return "No component limits its throughput.";
+  const subject =
+    loadLimit.cause === "saturation" && loadLimit.node !== null
+      ? nodeName(design, ownerId(loadLimit.node))
+      : capitalize(formatLimitCause(design, report, loadLimit));
+  const limit = withoutUnitOf(rate, formatMaxThroughput(report));
+  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? `${limit} or less` : `about ${limit}`}.`;
+}

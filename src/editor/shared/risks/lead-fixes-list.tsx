@@ -1,0 +1,91 @@
+import { type MouseEvent, useId, useRef } from "react";
+import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { refitDiagram } from "../refit-diagram.ts";
+import { useBackgroundAnalysis } from "../use-background-analysis.ts";
+import styles from "./lead-fixes.module.css";
+
+export interface FixListProps {
+  readonly nodeId?: string | undefined;
+}
+
+export function FixList({ nodeId }: FixListProps) {
+  const load = useSession((state) => state.load);
+  const whatIfEffects = useSession((state) => state.whatIfEffects);
+  // A blocked component needs the fix of the one that it waits for.
+  const node = useSession(({ nodeMetrics }) => nodeId && ownerId(nodeMetrics.get(nodeId)?.blockedBy ?? nodeId));
+  const subject = node === undefined ? ({ type: "fixes" } as const) : ({ type: "nodeFixes", node } as const);
+  const fixes = useBackgroundAnalysis<typeof subject.type>({ ...subject, load, whatIfEffects });
+  const failure = useSession((state) => state[subject.type].failure);
+  // The placeholder keeps the height of the last list, so that the content below stays still while the user edits.
+  const height = useRef<number>(undefined);
+  if (fixes === undefined) {
+    return (
+      <p className={styles["pending"]} style={{ minHeight: height.current }} aria-busy={failure === null}>
+        {failure ?? "Checking fixes…"}
+      </p>
+    );
+  }
+  const measure = (list: HTMLElement | null): void => {
+    if (list?.offsetHeight) height.current = list.offsetHeight;
+  };
+  return fixes.length === 0 ? null : (
+    <ul ref={measure} className={styles["list"]} aria-label="Fixes">
+      {fixes.map((fix, index) => (
+        <FixCard key={fix.title} fix={fix} isFirst={index === 0} />
+      ))}
+    </ul>
+  );
+}
+
+function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: boolean }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const textId = useId();
+  function apply({ currentTarget }: MouseEvent): void {
+    const { load } = session.store.getState();
+    const pane = currentTarget.parentElement?.closest<HTMLElement>("[tabindex]");
+    if (!session.runOrNotify(fix.title, applyLeadFix, { fix, load })) return;
+    session.setLoad(1);
+    const text = `Applied: ${fix.title}.${load === 1 ? "" : " Kept the new load."}`;
+    session.notify("info", text, { label: "Undo", run: session.undo });
+    if (fix.edits.some(({ newNodes }) => newNodes !== undefined)) refitDiagram(session);
+    // The button is about to disappear.
+    pane?.focus({ preventScroll: true });
+  }
+  const button = (
+    <Button
+      variant={isFirst ? "primary" : "default"}
+      aria-label={`Apply: ${fix.title}`}
+      aria-describedby={textId}
+      onClick={apply}
+    >
+      Apply
+    </Button>
+  );
+  const action =
+    fix.tradeOff === "" ? (
+      button
+    ) : (
+      <Tooltip content={fix.tradeOff} side="left">
+        {button}
+      </Tooltip>
+    );
+  return (
+    <li className={styles["fix"]}>
+      <div>
+        <b>{isolateRtl(fix.title)}</b>
+        <div id={textId}>
+          <p>{isolateRtl(describeLeadFix(fix))}</p>
+          {fix.note === "" ? null : <p>{isolateRtl(fix.note)}</p>}
+          <p hidden>{fix.tradeOff}</p>
+        </div>
+      </div>
+      {isReadOnly || fix.edits.length === 0 ? null : action}
+    </li>
+  );
+}

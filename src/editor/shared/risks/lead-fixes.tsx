@@ -1,0 +1,19 @@
+import { Suspense } from "react";
+import { needsFix } from "#src/core/metrics/text/lead-sentence.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import type { FixListProps } from "./lead-fixes-list.tsx";
+
+const FixList = lazyComponent<FixListProps>(async () => (await import("./lead-fixes-list.tsx")).FixList);
+
+/** Offers the fixes for the design's main problem, or for a component that's above its utilization target. */
+export function LeadFixes({ nodeId }: FixListProps) {
+  const isNeeded = useSession(({ headline, nodeMetrics }) => {
+    if (headline === null) return false;
+    if (nodeId === undefined) return needsFix(headline);
+    const metrics = nodeMetrics.get(nodeId);
+    return metrics !== undefined && loadStateOf(metrics) !== "ok";
+  });
+  return <Suspense>{isNeeded ? <FixList nodeId={nodeId} /> : null}</Suspense>;
+}

@@ -1,0 +1,99 @@
+import { describe, expect, test } from "vitest";
+import { solveWithoutRisks } from "#src/api/solved-state.ts";
+import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
+import { componentFixes, leadFixes } from "#src/core/advice/lead-fixes.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { sampleOf } from "../support/sample-size.ts";
+import { sketchFrom } from "../support/sketches.ts";
+
+const solve = (design: Design, load = 1) => solveWithoutRisks(design, { load, scale: true });
+const solveText = (text: string) => solve(sketchFrom(text));
+const plain = (text: string) => text.replace(/\s/g, " ");
+
+/** Applies a fix as the editor does, and analyzes the result from scratch. */
+function reportAfter(design: Design, fix: LeadFix, load = 1) {
+  const applied = applyLeadFix(design, { fix, load });
+  if (!applied.ok) throw new Error(applied.problem.message);
+  return solve(finishEdit(design, applied.value)).report;
+}
+
+describe("the lead sentence", () => {
+  test.each([
+    ["users 1k/s -> api -> orders db", "Handles 1,000 req/s. Orders DB is the first limit, at about 5,600."],
+    [
+      "users 12k/s -> api -> orders db",
+      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Its capacity is an assumption.",
+    ],
+    ["users 900/s -> api x2 (capacityPerSecond: 300)", "API is overloaded. It gets 900 req/s and handles about 600."],
+    ["users 500/s -> api -> stripe", "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s."],
+    ["users -> api", "No traffic yet. Set a request rate to find the limits."],
+  ])("answers %s", (text, expected) => {
+    const { design, report } = solveText(text);
+    expect(plain(formatLead(design, report))).toBe(expected);
+  });
+
+  test("names the callee, and not the caller that blocks on it", () => {
+    const { design, report } = solveText("users 12k/s -> rails -> orders db");
+    expect(leadSentence(design, report).title).toBe("Orders DB is overloaded.");
+  });
+});
+
+describe("the lead fixes", () => {
+  test("are empty for a healthy design, but a busy component has its own", () => {
+    const state = solveText("users 540/s -> api x2 (capacityPerSecond: 300)");
+    expect(leadFixes(state)).toEqual([]);
+    const [fix] = componentFixes(state, "api");
+    expect(fix && plain(`${fix.title}: ${fix.outcome}`)).toBe("Run 3 instances of API: 60% utilization");
+  });
+
+  test("offer three alternatives for reads, cheapest first", () => {
+    const fixes = leadFixes(solveText("client 12k/s -> service -> database"));
+    expect(fixes).toHaveLength(3);
+    expect(fixes[0]?.title).toBe("Add a cache in front of Database");
+    // A hit ratio of 80% leaves 2,400 of 5,600 req/s.
+    expect(fixes.map(describeLeadFix)[0]).toMatch(/^43% utilization, \+\$\d+\/month$/);
+  });
+
+  test("offer no cache or read replica for writes", () => {
+    const titles = leadFixes(solveText("users writes 20k/s -> api -> postgres")).map(({ title }) => title);
+    expect(titles.join()).toContain("shards");
+    expect(titles.join()).not.toMatch(/cache|replica/);
+  });
+
+  test("include the overload that the first one hides, and say so", () => {
+    const state = solveText("users 12k/s -> api x1 -> orders db");
+    const [fix] = leadFixes(state);
+    expect(fix?.title).toMatch(/API, plus 1\smore change$/);
+    expect(fix?.note).toContain("Orders DB");
+    expect(fix && reportAfter(state.design, fix).verdict.passed).toBe(true);
+  });
+
+  test("give advice without an edit if no change meets the SLO", () => {
+    const fixes = leadFixes(solveText("users 500/s p99 < 5ms -> api -> postgres"));
+    expect(fixes).toMatchObject([{ title: "Reduce the processing time of API", edits: [] }]);
+  });
+
+  test.each(sampleOf(realisticDesigns, 3))("give what they promise for $id at twice its capacity", ({ open }) => {
+    const design = open();
+    const atPeak = solve(design).report;
+    const load = 2 * Number(limitsOf(atPeak).maxLoad);
+    const state = solve(design, load);
+    const { node } = leadSentence(design, state.report);
+    const fixes = leadFixes(state, state.report);
+    expect(fixes.length).toBeGreaterThan(0);
+    for (const fix of fixes) {
+      const after = reportAfter(design, fix, load);
+      expect(after.verdict.overloaded, fix.title).toBe(false);
+      const utilization = withReplicaLoads(after.nodes).find(({ id }) => id === node)?.demandUtilization;
+      // The promise is rounded to a whole percent.
+      expect(Math.abs(100 * Number(utilization) - Number.parseFloat(fix.outcome)), fix.title).toBeLessThan(1);
+      const added = Number(after.cost.monthlyTotal) - Number(state.report.cost.monthlyTotal);
+      if (fix.monthlyCost !== null) expect(Math.abs(added - fix.monthlyCost), fix.title).toBeLessThan(1);
+    }
+  });
+});
