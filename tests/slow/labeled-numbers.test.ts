@@ -13,9 +13,10 @@ import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { Bottlenecks } from "#src/editor/analysis-pane/overview/bottlenecks.tsx";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
+import { BottlenecksSection } from "#src/editor/analysis-pane/performance/bottlenecks-section.tsx";
 import { UtilizationSection } from "#src/editor/analysis-pane/performance/utilization-section.tsx";
 import { AvailabilitySection } from "#src/editor/analysis-pane/risks/availability-section.tsx";
 import { EditorContext, type OpenEditor } from "#src/editor/ui-store/use-session.ts";
@@ -98,9 +99,7 @@ async function viewsOf({ fileName, text, open }: DesignCase, timesSaturation: nu
 type Views = Awaited<ReturnType<typeof viewsOf>>;
 
 function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): void {
-  const [, throughput = [], latency = [], availability = [], cost = []] = pane(
-    createElement(MetricTiles, { ref: null }),
-  );
+  const [, throughput = [], latency = [], availability = [], cost = []] = pane(createElement(MetricTiles));
   const [labels = [], values = [], details = []] = tableIn(
     markdown,
     /^\| (?:Max throughput|Max without scaling|Saturates at).*\| Monthly cost \|/m,
@@ -111,18 +110,23 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   const maxThroughput = /Max throughput: (?:at most |over )?([\d,.]+)/.exec(cli)?.[1] ?? "";
   if (/No load meets/.test(cli)) expect.soft(throughput.join(" ")).toMatch(/^Saturates at [1-9].*No load meets/);
   else expect.soft(throughput[1]?.replace(/^[≤>]\s/, ""), "max throughput").toBe(maxThroughput);
-  const unscaled = [cli, markdown, pane(createElement(Bottlenecks)).flat().join(" ")].map(
+  const unscaled = [cli, markdown, pane(createElement(BottlenecksSection, { design, report })).flat().join(" ")].map(
     (text) => /Without scaling: .*?\.(?=\s|$)/.exec(text)?.[0],
   );
   expect.soft(new Set(unscaled).size, unscaled.join("\n")).toBe(1);
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);
-  const slowest = report.journeys.map(({ id }) => journeyName(design, id)).find((name) => latency.includes(name));
+  const slowest = report.journeys
+    .map(({ id }) => journeyName(design, id))
+    .find((name) => latency.at(-1)?.startsWith(`${name}, `));
   const p99 = cellOf(journeys, slowest, "p99");
   expect.soft(/^[\d,.]+ \S+/.exec(latency.slice(1).join(" "))?.[0] ?? "–", "p99").toBe(p99);
   const availabilities = journeys.slice(1).map(([name]) => shorten(cellOf(journeys, name, "Availability")));
-  expect.soft(availabilities, "availability").toContain(availability[1]);
+  // If requests fail, the tile has the availability in its details.
+  const { description = "" } = headlineTiles(design, report, null).availability;
+  const inTile = availability[0] === "Failed requests" ? /[\d.]+%/.exec(description)?.[0] : availability[1];
+  expect.soft(availabilities, "availability").toContain(inTile);
   for (const [name, , , predicted = "", , available] of tableIn(
     markdown,
     /^\| Journey \| Traffic \| Latency SLO/m,
@@ -133,7 +137,7 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   }
 
   const section = pane(createElement(AvailabilitySection)).flat().join(" ");
-  expect.soft(availability[1]?.replace("> ", ""), "availability in Risks").toBe(/[\d.]+%/.exec(section)?.[0]);
+  expect.soft(inTile?.replace("> ", ""), "availability in Risks").toBe(/[\d.]+%/.exec(section)?.[0]);
 
   const downtimes = [availability, details, pane(createElement(AvailabilitySection)).flat()].flatMap(
     (texts) => /\bdown (?:at most )?([\d,.]+ \w+)(?:\/| a )year/i.exec(texts.join(" "))?.[1] ?? [],
@@ -146,7 +150,7 @@ function expectSameUtilization({ design, report, cli, markdown, pane }: Views): 
   const utilizationOf = (name = "") =>
     cellOf(components, name.replace(/: (?!(connections|link) to )[^:]+$/, ""), "Utilization");
   const tables = {
-    Overview: pane(createElement(Bottlenecks)),
+    Bottlenecks: pane(createElement(BottlenecksSection, { design, report })),
     Performance: pane(createElement(UtilizationSection, { design, report, aside: null })),
     report: tableIn(markdown, /^\| Component \| Size \| Utilization/m),
   };

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
@@ -95,26 +95,4 @@ export function describeBottlenecks(
     sentences.push(`${nodeName(design, blocked.node)} saturates by waiting for ${nodeName(design, blocked.waitsFor)}.`);
   }
   return sentences;
-}
-
-/**
- * Returns the components with the highest utilization, for when no saturation order applies: during a simulation, or
- * before the first report. The component `firstId` comes first.
- */
-export function busiestRows(
-  design: Design,
-  loads: ReadonlyMap<string, NodeLoad | { readonly offeredUtilization: number | null }>,
-  count: number,
-  firstId: string | null = null,
-): readonly BottleneckRow[] {
-  return [...loads]
-    .map(([id, load]) =>
-      "demandUtilization" in load
-        ? { id, utilization: load.demandUtilization, ...statusOf(design, load) }
-        : { id, utilization: load.offeredUtilization ?? 0, state: utilizationState(load.offeredUtilization ?? 0) },
-    )
-    .filter(({ id, utilization }) => !isDerivedId(id) && (utilization > 0 || id === firstId))
-    .sort((a, b) => Number(b.id === firstId) - Number(a.id === firstId) || b.utilization - a.utilization)
-    .slice(0, count)
-    .map((row) => ({ ...row, name: nodeName(design, row.id), saturatesAtPerSecond: null }));
 }

@@ -3,7 +3,7 @@ import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { journeyPoint, seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
-import { bottleneckRows, busiestRows, describeBottlenecks } from "./bottleneck-rows.ts";
+import { bottleneckRows, describeBottlenecks } from "./bottleneck-rows.ts";
 import { formatMetric } from "./definitions/metric-definition.ts";
 import { nodeMetrics } from "./definitions/node-metrics.ts";
 import { bottleneckOf, maxThroughputOf } from "./headline-metrics.ts";
@@ -11,7 +11,7 @@ import { headlineTiles } from "./headline-tiles.ts";
 import { liveTiles } from "./live-tiles.ts";
 import type { MetricTile, TileId } from "./metric-tile.ts";
 import { type LiveJourney, trafficAt } from "./simulation/live-traffic.ts";
-import { headlineNotice } from "./text/headline-notice.ts";
+import { formatLead } from "./text/lead-sentence.ts";
 import { withLikelyRanges } from "./text/likely-text.ts";
 
 type File = Readonly<Record<string, unknown>>;
@@ -98,7 +98,7 @@ describe("p99 latency", () => {
 
   test("has no status without an SLO, and is unbounded in an overload", () => {
     expect(tileOf("latency", withRate(400, 100))).toMatch(/ ms \| info \| order, no SLO$/);
-    expect(tileOf("latency", withRate(80, 100))).toBe("Unbounded | missed | order, overloaded");
+    expect(tileOf("latency", withRate(80, 100))).toBe("Overloaded | missed | order, growing queue");
   });
 });
 
@@ -153,24 +153,17 @@ test("compares the cost with the budget, or else names the largest cost", () => 
   expect(format(headlineTiles(design, unpriced, null).cost)).toBe("– | info | No prices yet");
 });
 
-test("only warns about an overload that depends on a default capacity", () => {
-  const file = singleService(1, [{ ratePerSecond: 1e6 }], { settings: { instances: 1 }, guessed: {} });
-  expect(tileOf("throughput", file)).toMatch(/near \| May be overloaded$/);
-  const { design, report } = analyzeFile(file);
-  expect(headlineNotice(design, report, null)).toMatchObject({ tone: "near", overload: "assumed" });
+test("replaces availability with the requests above capacity in an overload", () => {
+  const { design, report } = analyzeFile(withRate(5600, 12_000));
+  const { availability } = headlineTiles(design, report, null);
+  expect(availability).toMatchObject({ label: "Failed requests", value: "53%", unit: "" });
 });
 
 test("shows no latency or availability for an unsolved design, and gives the reason", () => {
   const { design, report } = analyzeFile(withRate(400, 100));
   const unsolved = { ...report, isUnsolved: true } as const;
   expect(format(headlineTiles(design, unsolved, null).availability)).toBe("– | info | Not computed");
-  expect(headlineNotice(design, unsolved, null)?.text).toMatch(/^No reliable result at this load\./);
-});
-
-test("reports a missed SLO only if the selected journey hides it", () => {
-  const { design, report } = analyzeFile(twoJourneys);
-  expect(headlineNotice(design, report, null)).toBeNull();
-  expect(headlineNotice(design, report, "browse")?.text).toMatch(/^p99 latency of buy is/);
+  expect(formatLead(design, unsolved)).toMatch(/^No reliable result at this load\./);
 });
 
 test("shows a simulation's backlog as a failure, even without errors", () => {
@@ -240,22 +233,12 @@ describe("bottlenecks", () => {
     });
     expect(describeBottlenecks(design, report, 3)).toEqual(["api saturates by waiting for db."]);
   });
-
-  test("put a simulation's bottleneck before busier components, and skip those that are down", () => {
-    const { design } = analyzeFile(clientApiStore(400, 100));
-    const loads = new Map([
-      ["users", { offeredUtilization: null }],
-      ["api", { offeredUtilization: 3 }],
-      ["db", { offeredUtilization: 2 }],
-    ]);
-    expect(busiestRows(design, loads, 3, "db").map(({ id }) => id)).toEqual(["db", "api"]);
-  });
 });
 
 test.each([
-  [{}, /Chat, overloaded$/],
-  [{ timeoutMs: 1 }, /Chat, error rate [\d.]+%$/],
-])("the availability tile names the one journey that fails, with %j", (settings, expected) => {
+  [{}, /^0\.98% overall \| missed \| Chat, 50% fail$/],
+  [{ timeoutMs: 1 }, /^2% overall \| missed \| Chat, [\d.]+% fail$/],
+])("failed requests cover all traffic, and name the one journey that fails, with %j", (settings, expected) => {
   const file = {
     nodes: [
       ...["users", "staff"].map((id) => ({ id, kind: "client" })),
@@ -319,6 +302,7 @@ test("the cost tile limits its range to the priced items, and rates the budget d
   expect(withLikelyRanges(headlineTiles(design, partial, null), design, partial, likely).cost).toMatchObject({
     likely: "priced items: $13k to $28k",
     likelyInFull: "likely $13,000 to $28,000 for the priced items",
+    spread: [13 / 16, 28 / 16],
     detail: "$22,000 budget likely met",
   });
 });

@@ -6,7 +6,6 @@ import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
   capitalize,
-  formatAvailability,
   formatMoney,
   formatMultiple,
   formatNumber,
@@ -17,6 +16,7 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
+import { failedFractionOf } from "./failed-requests.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -39,7 +39,6 @@ import {
   formatLoadLimit,
   formatSlo,
   formatSloValues,
-  isOverloadAssumed,
   isUnscaled,
   passingStatus,
   sortWorstFirst,
@@ -71,9 +70,7 @@ export function headlineTiles(design: Design, report: HeadlineReport, selectedJo
   if (slowest === null || leastAvailable === null || peakRateOf(report) === 0) {
     return { ...emptyTiles("No traffic yet"), cost };
   }
-  // An overload at an assumed capacity is a reason to check that capacity, not a known failure.
-  const overloadStatus = isOverloadAssumed(design, report) ? "near" : "missed";
-  const throughput = throughputTile(design, report, overloadStatus);
+  const throughput = throughputTile(design, report);
   if (report.isUnsolved === true) return { ...emptyTiles("Not computed"), throughput, cost };
   const { coverage, failing, overloaded } = report.verdict;
   // A check mark would vouch for a number that leaves out failed requests or idle components.
@@ -82,16 +79,13 @@ export function headlineTiles(design: Design, report: HeadlineReport, selectedJo
     tile.status === "met" ? { ...tile, status: isIncomplete ? "info" : passingStatus(report.verdict) } : tile;
   return {
     throughput: qualify(throughput),
-    latency: qualify(withAccuracy(latencyTile(design, report, slowest, overloadStatus), slowest)),
-    availability: qualify(availabilityTile(design, report, leastAvailable, overloadStatus)),
+    latency: qualify(withAccuracy(latencyTile(design, report, slowest), slowest)),
+    availability: failureTile(design, report) ?? qualify(availabilityTile(design, report, leastAvailable)),
     cost: qualify(cost),
   };
 }
 
-type OverloadStatus = "near" | "missed";
-const overloadLabels = { near: "May be overloaded", missed: "Overloaded" } as const;
-
-function throughputTile(design: Design, report: HeadlineReport, overloadStatus: OverloadStatus): MetricTile {
+function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   if (isLimitPending(report)) return emptyTile(labels.throughput, "Computing");
   const [{ load }, { loadLimit }, checked] = [report, limitsOf(report), unlimitedUpTo(report)];
   const base = { label: labels.throughput, metric: { of: "design", figure: "maxThroughput" } } as const;
@@ -129,10 +123,7 @@ function throughputTile(design: Design, report: HeadlineReport, overloadStatus: 
     description: `${cause} ${describeLimitWithoutScaling(design, report)}`.trimEnd(),
   };
   const { coverage, failing, overloaded, passed } = report.verdict;
-  if (overloaded && failing === undefined) {
-    const detail = overloadStatus === "near" ? overloadLabels.near : `${overloadLabels.missed} at ${atLoad}`;
-    return { ...tile, status: overloadStatus, detail };
-  }
+  if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   const ratio = maxLoad / load;
   // The epsilon keeps floating-point error from rounding 45% down to 44%.
   const percent = Math.floor((ratio - 1) * 100 + 1e-6);
@@ -150,22 +141,17 @@ function throughputTile(design: Design, report: HeadlineReport, overloadStatus: 
   return { ...tile, status: ratio * utilizationTarget < 1 ? "near" : "met", detail };
 }
 
-function latencyTile(
-  design: Design,
-  report: HeadlineReport,
-  journey: JourneyHeadline,
-  overloadStatus: OverloadStatus,
-): MetricTile {
+function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHeadline): MetricTile {
   const subject = journeyName(design, journey.id);
   const { p99 } = journey.latencyMs;
   const base = { label: labels.latency, subject, metric: { of: "journey", id: journey.id, figure: "p99" } } as const;
   if (p99 === null && journey.saturated) {
     const description = "A component on this journey is overloaded, so its queue grows for as long as this load lasts.";
-    return { ...base, value: "Unbounded", unit: "", status: overloadStatus, detail: ", overloaded", description };
+    return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", growing queue", description };
   }
   if (p99 === null && isStalled(journey)) {
     const description = "Every request of this journey times out or fails.";
-    return { ...emptyTile(labels.latency, ", all requests fail"), subject, status: overloadStatus, description };
+    return { ...emptyTile(labels.latency, ", all requests fail"), subject, status: "missed", description };
   }
   if (p99 === null) {
     return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };
@@ -204,13 +190,27 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
   return slos.find(({ met }) => !met) ?? slos.find(({ percentile }) => percentile === 99) ?? slos[0];
 }
 
-function availabilityTile(
-  design: Design,
-  { verdict }: HeadlineReport,
-  journey: JourneyHeadline,
-  overloadStatus: OverloadStatus,
-): MetricTile {
-  const { id, answeredRatio, availability, errorRate, saturated } = journey;
+/** Replaces the availability tile if requests fail with all components up. It covers every journey. */
+function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
+  const worst = selectedOrWorstJourney(report, null, "availability");
+  if (worst === null || !(isStalled(worst) || worst.id === report.verdict.failing?.journey)) return null;
+  const value = formatPercent(failedFractionOf(report.journeys), { digits: 2 });
+  const ofWorst = formatPercent(failedFractionOf([worst]), { digits: 2 });
+  const queueing = worst.saturated ? " Requests that wait in a growing queue also count against availability." : "";
+  return {
+    label: "Failed requests",
+    value,
+    unit: value === ofWorst ? "" : "overall",
+    status: "missed",
+    subject: journeyName(design, worst.id),
+    detail: `, ${ofWorst} fail`,
+    description: `Its availability is ${formatJourneyAvailability(report.verdict, worst)} at this load.${queueing}`,
+    metric: { of: "design", figure: "failedFraction" },
+  };
+}
+
+function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: JourneyHeadline): MetricTile {
+  const { id, answeredRatio, availability, errorRate } = journey;
   const slo = verdict.slos.find((each) => each.type === "availability" && each.journey === id);
   const tile = {
     label: labels.availability,
@@ -222,10 +222,6 @@ function availabilityTile(
   // Without its name, one journey's failures would read as those of the whole design.
   const named = (detail: string, afterName = detail.toLowerCase()): Pick<MetricTile, "subject" | "detail"> =>
     design.journeys.size > 1 ? { subject: name, detail: `, ${afterName}` } : { detail };
-  if (saturated) {
-    const description = `Requests of ${name} that reach an overloaded component queue until they time out. Without the overload, its availability is ${formatAvailability(availability)}.`;
-    return { ...tile, status: overloadStatus, ...named(overloadLabels[overloadStatus]), description };
-  }
   if (slo !== undefined) {
     const { target } = formatSloValues(slo);
     return {
@@ -238,8 +234,7 @@ function availabilityTile(
   const description = `${name} has no availability SLO.`;
   // Show whichever cause of failed requests is larger.
   if (errorRate !== null && errorRate > 1 - availability && answeredRatio < availability) {
-    const status = verdict.failing?.journey === id || isStalled(journey) ? overloadStatus : "info";
-    return { ...tile, status, ...named(`Error rate ${formatPercent(errorRate, { digits: 2 })}`), description };
+    return { ...tile, status: "info", ...named(`Error rate ${formatPercent(errorRate, { digits: 2 })}`), description };
   }
   const downtime = formatDowntime(journey);
   const text = availability === 1 ? named("No downtime") : named(`Down ${downtime}/year`, `down ${downtime}/yr`);
@@ -253,6 +248,7 @@ function costTile(design: Design, report: HeadlineReport): MetricTile {
     label: labels.cost,
     value: formatMoney(monthlyTotal, report.cost),
     unit: costQualifier(report.cost),
+    metric: { of: "cost", figure: "monthlyTotal" } as const,
     description: `${costHeadline(design, report)}. ${formatBudgetStatus(design, report) ?? ""}`.trimEnd(),
   };
   const budget = report.verdict.slos.find(({ type }) => type === "budget");

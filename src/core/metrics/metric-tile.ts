@@ -15,6 +15,8 @@ export interface MetricTile {
   readonly likely?: string;
   /** `likely` for views with more space: "30% chance of overload, otherwise likely 0.8 to 1.4 s". */
   readonly likelyInFull?: string;
+  /** The ends of the likely range, as multiples of the value. For availability, 2 means half the failures. */
+  readonly spread?: readonly number[];
   /** "info" means that there's no target to compare the value with. */
   readonly status: "met" | "near" | "missed" | "info";
   /** The start of the status line. It contains a user's name for something, so it may need truncating. */
@@ -52,6 +54,7 @@ export function doubledCostTile({ cost }: AnalysisReport): MetricTile {
     label,
     value: formatMoney(doubledMonthlyTotal, { digits }),
     unit: costQualifier(cost),
+    metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
     detail: extra > 0 ? `${formatMoney(extra, { digits: estimateDigits })} more per month` : "Same cost",
     description:

@@ -77,7 +77,7 @@ function causeOf({ rule, nodes, evidence, severity }: Risk, risks: readonly Risk
 }
 
 /** Returns a key that's shared by risks with one cause. */
-function problemOf(risk: Risk): string | Risk {
+export function problemOf(risk: Risk): string | Risk {
   const { rule, nodes, topic, outageUnderLoad } = risk;
   if (topic !== undefined) return topic;
   if (rule === "target.availability-missed" || rule === "structure.synchronous-chain")
@@ -130,7 +130,7 @@ function toEntry(problems: readonly (readonly Risk[])[]): readonly RiskEntry[] {
   ];
 }
 
-export const worstSeverityOf = (risks: readonly Risk[]): Severity | undefined =>
+const worstSeverityOf = (risks: readonly Risk[]): Severity | undefined =>
   severities.find((severity) => risks.some((risk) => risk.severity === severity));
 
 const sectionTitles = {
@@ -158,7 +158,7 @@ function sectionOf(entry: RiskEntry): RiskSection["id"] {
   return entry.topic === "vendor-slas" || entry.singlePointOfFailure ? "managed-services" : "other-risks";
 }
 
-/** Splits entries into the sections that the editor, reports, and the CLI list: overloads, and then by severity. */
+/** Splits entries into the sections that reports and the CLI list: overloads, and then by severity. */
 export function riskSections(all: readonly RiskEntry[]): readonly RiskSection[] {
   const count = all.flatMap(membersOf).filter(isSinglePoint).length;
   return (Object.keys(sectionTitles) as RiskSection["id"][])

@@ -1,8 +1,8 @@
-import { type ReactNode, Suspense } from "react";
+import { type ReactNode, Suspense, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { type AnalysisTab, analysisTabs, tabOfPage } from "#src/editor/session/pane-pages.ts";
+import { type AnalysisTab, analysisTabs, pageTitle, tabOfPage } from "#src/editor/session/pane-pages.ts";
 import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
@@ -28,11 +28,10 @@ import styles from "./analysis-pane.module.css";
 import { OverviewTab } from "./overview/overview-tab.tsx";
 import { type PaneSlots, PaneSlotsContext } from "./pane-slots.ts";
 import { PaneNote } from "./pane-text.tsx";
-import { RiskCountBadge } from "./risks/risk-count-badge.tsx";
 
 interface AnalysisPaneProps {
   readonly slots: PaneSlots;
-  /** The inspector, shown below the tabs. */
+  /** Replaces the analysis while it has something to show. */
   readonly inspector: ReactNode;
 }
 
@@ -44,8 +43,9 @@ const lazyViews = {
   risks: preloadableComponent<object>(async () => (await import("./risks/risks-tab.tsx")).RisksTab),
   cost: preloadableComponent<object>(async () => (await import("./cost/cost-tab.tsx")).CostTab),
   assumptions: preloadableComponent<object>(
-    async () => (await import("./assumptions/assumptions-tab.tsx")).AssumptionsTab,
+    async () => (await import("./assumptions/assumptions-page.tsx")).AssumptionsPage,
   ),
+  questions: preloadableComponent<object>(async () => (await import("./questions/questions-page.tsx")).QuestionsPage),
   explanation: preloadableComponent<object>(async () => (await import("./explanation-panel.tsx")).ExplanationPanel),
 };
 
@@ -57,7 +57,6 @@ function preloadViews(): void {
   for (const { preload } of Object.values(lazyViews)) preload();
 }
 
-/** The analysis tabs, with the inspector for the selection below them. */
 export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const session = useSessionCommands();
   const activeTab = useSession(({ requestedPage }) => tabOfPage(requestedPage?.page ?? "overview"));
@@ -72,35 +71,46 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
     session.showPage(id);
   };
   const Tab = activeTab === "overview" ? OverviewTab : lazyViews[activeTab].Component;
+  const isTab = analysisTabs.includes(activeTab);
+  const isPage = !isTab && question === null;
+  const frame = useRef<HTMLDivElement>(null);
+  const wasPage = useRef(false);
+  // The control that opens or leaves a page unmounts, and would drop the focus.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: one page can also open another.
+  useEffect(() => {
+    if ((isPage || wasPage.current) && document.activeElement === document.body)
+      frame.current?.querySelector<HTMLElement>(isPage ? "section" : '[aria-selected="true"]')?.focus();
+    wasPage.current = isPage;
+  }, [isPage, activeTab]);
+  const content = (
+    <>
+      <AnalysisProblems />
+      <Suspense>{question === null ? <Tab /> : <LazyWhatIfPanel key={question.serial} open={question} />}</Suspense>
+    </>
+  );
   return (
     <PaneSlotsContext value={slots}>
-      <div className={styles["frame"]} data-explaining={isExplaining}>
+      <div ref={frame} className={styles["frame"]}>
         <h2 className={hiddenStyles["hidden"]}>Analysis</h2>
-        <div className={styles["tabs"]} data-tab={question === null ? activeTab : undefined}>
-          <Tabs
-            label="Analysis"
-            value={activeTab}
-            progress={<ComputingIndicator />}
-            onChange={showTab}
-            tabs={analysisTabs.map(({ id, label }) => ({
-              id,
-              label,
-              badge: id === "risks" ? <RiskCountBadge /> : undefined,
-              content: (
-                <>
-                  <AnalysisProblems />
-                  <Suspense>
-                    {question === null ? <Tab /> : <LazyWhatIfPanel key={question.serial} open={question} />}
-                  </Suspense>
-                </>
-              ),
-            }))}
-          />
-        </div>
+        {isPage ? (
+          <section key={activeTab} className={styles["view"]} aria-label={pageTitle(activeTab)} tabIndex={-1}>
+            {content}
+          </section>
+        ) : (
+          <div className={styles["view"]}>
+            <Tabs
+              label="Analysis"
+              value={isTab ? activeTab : "overview"}
+              progress={<ComputingIndicator />}
+              onChange={showTab}
+              tabs={analysisTabs.map((id) => ({ id, label: pageTitle(id), content }))}
+            />
+          </div>
+        )}
+        {inspector}
         <EditorContext value={shownEditor}>
           <Suspense>{isExplaining ? <lazyViews.explanation.Component /> : null}</Suspense>
         </EditorContext>
-        {inspector}
       </div>
     </PaneSlotsContext>
   );

@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { useEffect, useMemo, useRef } from "react";
+import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
@@ -15,17 +15,26 @@ import { LikelyExplanation } from "./assumptions/likely-explanation.tsx";
 import styles from "./explanation-panel.module.css";
 import { PaneDetails } from "./pane-text.tsx";
 
+function useExplanation(metric: MetricReference | null): Explanation | null {
+  const design = useDesign();
+  const report = useSession((state) => state.report);
+  return useMemo(
+    () => (metric === null || report === null ? null : explainMetric({ design, report, catalog }, metric)),
+    [design, report, metric],
+  );
+}
+
+export function Formula({ metric }: { readonly metric: MetricReference }): ReactNode {
+  const explanation = useExplanation(metric);
+  return explanation && <span>Formula: {explanation.formula}</span>;
+}
+
 /** Shows how a metric is computed, and updates as the load changes. Escape closes the panel. */
 export function ExplanationPanel() {
   const session = useSessionCommands();
   const metric = useSession((state) => state.explainedMetric);
-  const design = useDesign();
-  const report = useSession((state) => state.report);
   usePaths(metric?.of === "path" ? metric.journey : null);
-  const explanation = useMemo(
-    () => (metric === null || report === null ? null : explainMetric({ design, report, catalog }, metric)),
-    [design, report, metric],
-  );
+  const explanation = useExplanation(metric);
   if (metric === null || explanation === null) return null;
   return <OpenPanel metric={metric} explanation={explanation} onClose={() => session.explain(null)} />;
 }

@@ -1,62 +1,71 @@
-import { Check, TriangleAlert, X } from "lucide-react";
-import type { ComponentProps } from "react";
-import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { TriangleAlert } from "lucide-react";
+import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } from "react";
+import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import type { PanePage } from "#src/editor/session/pane-pages.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./tile.module.css";
 
-/** Lays out `Tile`s in two columns. With `data-ranges`, each one reserves a line for its likely range. */
-export function TileGrid(props: Omit<ComponentProps<"ul">, "className">) {
+const Formula = lazyComponent<{ readonly metric: MetricReference }>(
+  async () => (await import("./explanation-panel.tsx")).Formula,
+  () => null,
+);
+
+export function TileGrid(props: Omit<ComponentProps<"ul">, "className">): ReactElement {
   return <ul className={styles["tiles"]} {...props} />;
 }
 
-const statusIcons = {
-  met: { Icon: Check, label: "OK" },
-  near: { Icon: TriangleAlert, label: "Warning" },
-  missed: { Icon: X, label: "Failing" },
-} as const;
+const statusLabels = { info: "", met: "OK: ", near: "Warning: ", missed: "Failing: " } as const;
 
-/** The space for the status text, and the space beside the label, in pixels at the pane's default width. */
-const statusWidth = 154;
-const cornerWidth = 88;
-const fontSize = 12;
-
-/** Returns true if a detail such as ", SLO 200 ms" would truncate the name before it, but fits beside the label. */
-function belongsInCorner(subject: string, detail: string): boolean {
-  if (!detail.startsWith(", ") || textWidth(subject + detail, fontSize) <= statusWidth) return false;
-  return textWidth(detail.slice(2), fontSize) <= cornerWidth;
+interface TileProps {
+  readonly tile: MetricTile;
+  /** Opens on a click if the value has no formula. */
+  readonly page: PanePage;
+  /** A quiet tile has no warning color or icon. */
+  readonly isQuiet?: boolean;
 }
 
-/** A labeled metric with its status line. `onOpen` should show its formula or its details. */
-export function Tile({ tile, onOpen }: { readonly tile: MetricTile; readonly onOpen: () => void }) {
-  const { label, value, unit, likely, status, subject = "", detail, description } = tile;
-  const icon = status === "info" ? null : statusIcons[status];
+/** One number, with its likely range as a bar. The tooltip and the explanation have the details. */
+export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
+  const session = useSessionCommands();
+  const { label, value, unit, likely, spread, status, subject = "", detail, description, metric } = tile;
+  const isAlert = !isQuiet && (status === "near" || status === "missed");
+  const details = (
+    <span className={styles["details"]}>
+      <b>{subject + detail}</b> {description} <Suspense>{metric && <Formula metric={metric} />}</Suspense>
+    </span>
+  );
   return (
     <li>
-      <Tooltip content={description ?? `${subject}${detail}`}>
-        <button type="button" className={styles["tile"]} data-status={status} onClick={onOpen}>
-          {label}{" "}
+      <Tooltip content={details}>
+        <button
+          type="button"
+          className={styles["tile"]}
+          data-status={status}
+          data-alert={isAlert || undefined}
+          onClick={() => (metric ? session.explain(metric) : session.showPage(page))}
+        >
+          {label} {isAlert ? <TriangleAlert size={13} /> : null}
           <span className={styles["value"]} translate="no">
             {value}
             {unit === "" ? null : <small> {unit}</small>}
           </span>{" "}
-          <span className={styles["likely"]}>{likely}</span>{" "}
-          <span className={styles["status"]}>
-            {icon === null ? null : <icon.Icon size={13} aria-hidden="true" />}
-            {icon === null ? null : <VisuallyHidden>{icon.label}: </VisuallyHidden>}
-            {subject === "" ? null : <bdi className={styles["subject"]}>{subject}</bdi>}
-            {belongsInCorner(subject, detail) ? (
-              <span className={styles["corner"]}>
-                <span>, </span>
-                {detail.slice(2)}
-              </span>
-            ) : (
-              <span>{detail}</span>
-            )}
-          </span>
+          {spread && <span className={styles["range"]} style={bandOf(spread)} />}
+          <VisuallyHidden>
+            {likely} {statusLabels[status]}
+          </VisuallyHidden>
+          <VisuallyHidden>{subject + detail}</VisuallyHidden>
         </button>
       </Tooltip>
     </li>
   );
+}
+
+/** Every bar spans 0.1× to 10× of its value on a log scale, so a wider band always means less certainty. */
+function bandOf(spread: readonly number[]): CSSProperties {
+  const [from, to] = spread.map((ratio) => `${50 + 50 * Math.log10(Math.min(10, Math.max(0.1, ratio)))}%`);
+  return { "--from": from, "--to": to } as CSSProperties;
 }

@@ -1,17 +1,16 @@
-/** The tabs of the analysis pane in display order, each with the headings of its sections. */
+/** The views of the analysis pane, each with the headings of its sections. */
 const tabs = {
   overview: {
     label: "Overview",
     sections: {
-      bottlenecks: "Bottlenecks",
+      "top-risks": "Other risks",
       journeys: "Journeys",
-      "top-risks": "Top risks",
-      "top-assumptions": "Assumptions",
     },
   },
   performance: {
     label: "Performance",
     sections: {
+      bottlenecks: "Bottlenecks",
       "load-curve": "Latency vs. load",
       "peak-backlog": "Backlog over time",
       utilization: "Utilization by component",
@@ -25,8 +24,7 @@ const tabs = {
     sections: {
       overloaded: "Overloaded components",
       spofs: "Single points of failure",
-      "other-risks": "Other risks",
-      "managed-services": "Managed services and vendors",
+      "other-risks": "Risks by severity",
       availability: "Availability",
       durability: "Durability and consistency",
       "accepted-risks": "Accepted risks",
@@ -41,9 +39,11 @@ const tabs = {
       prices: "Prices",
     },
   },
+  questions: { label: "Questions", sections: {} },
   assumptions: {
     label: "Assumptions",
     sections: {
+      routes: "Handled by",
       guesses: "Guessed traffic",
       defaults: "Uncertain inputs",
       "guessed-machines": "Guessed machines",
@@ -59,12 +59,12 @@ export type AnalysisSection = { [Tab in AnalysisTab]: keyof (typeof tabs)[Tab]["
 /** A tab of the analysis pane, or a section to expand and scroll to. */
 export type PanePage = AnalysisTab | AnalysisSection;
 
-export const analysisTabs: readonly { readonly id: AnalysisTab; readonly label: string }[] = Object.entries(tabs).map(
-  ([id, { label }]) => ({ id: id as AnalysisTab, label }),
-);
+/** The views in the tab strip. The others fill the pane. */
+export const analysisTabs: readonly AnalysisTab[] = ["overview", "performance", "risks", "cost"];
 
 export function tabOfPage(page: PanePage): AnalysisTab {
-  return analysisTabs.find(({ id }) => id === page || Object.hasOwn(tabs[id].sections, page))?.id ?? "overview";
+  const ids = Object.keys(tabs) as AnalysisTab[];
+  return ids.find((id) => id === page || Object.hasOwn(tabs[id].sections, page)) ?? "overview";
 }
 
 export function pageTitle(page: PanePage): string {

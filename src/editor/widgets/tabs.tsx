@@ -6,7 +6,6 @@ import styles from "./tabs.module.css";
 interface Tab<Id> {
   readonly id: Id;
   readonly label: string;
-  readonly badge?: ReactNode;
   readonly content: ReactNode;
 }
 
@@ -20,7 +19,7 @@ interface TabsProps<Id> {
   readonly progress?: ReactNode;
 }
 
-/** A single row of tabs that compresses in a narrow pane. Only the active tab's content is mounted. */
+/** A single row of tabs. Only the active tab's content is mounted. */
 export function Tabs<Id extends string>({ label, tabs, value, onChange, progress }: TabsProps<Id>) {
   const list = useRef<HTMLDivElement>(null);
   const focusedInPanel = useRef<Element | null>(null);
@@ -51,7 +50,6 @@ export function Tabs<Id extends string>({ label, tabs, value, onChange, progress
             }}
           >
             {tab.label}
-            {tab.badge}
           </Primitive.Trigger>
         ))}
       </Primitive.List>

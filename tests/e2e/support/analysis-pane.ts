@@ -1,26 +1,40 @@
 import type { Locator, Page } from "@playwright/test";
+import { runCommand } from "./editor.ts";
 import { expect } from "./test.ts";
 
 /** Section headings in display order. Some sections, such as "Accepted risks", appear only if they have content. */
 export const sectionsByTab = {
-  Overview: ["Bottlenecks", "Journeys", "Top risks", "Assumptions"],
-  Performance: ["Latency vs. load", "Utilization by component", "Latency percentiles", "Request paths", "Traces"],
+  Overview: ["Other risks", "Journeys"],
+  Performance: [
+    "Bottlenecks",
+    "Latency vs. load",
+    "Utilization by component",
+    "Latency percentiles",
+    "Request paths",
+    "Traces",
+  ],
   Risks: [
     "Overloaded components",
     "Single points of failure",
-    "Other risks",
-    "Managed services and vendors",
+    "Risks by severity",
     "Availability",
     "Durability and consistency",
     "Accepted risks",
   ],
   Cost: ["Cost by component", "Cost by journey", "Cost by resource", "Prices"],
-  Assumptions: ["Guessed traffic", "Uncertain inputs", "Auto-sized components", "Capacity estimate"],
+  Assumptions: ["Handled by", "Guessed traffic", "Uncertain inputs", "Auto-sized components", "Capacity estimate"],
 } as const;
 
 export type TabName = keyof typeof sectionsByTab;
 export type SectionName = (typeof sectionsByTab)[TabName][number];
-type TileName = "Max throughput" | "p99 latency" | "Availability" | "Monthly cost" | "Throughput" | "Success rate";
+type TileName =
+  | "Max throughput"
+  | "p99 latency"
+  | "Availability"
+  | "Failed requests"
+  | "Monthly cost"
+  | "Throughput"
+  | "Success rate";
 
 export const tabNames = Object.keys(sectionsByTab) as TabName[];
 
@@ -28,13 +42,44 @@ export function analysisTab(page: Page, tab: TabName): Locator {
   return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: tab });
 }
 
+function panePage(page: Page): Locator {
+  return page.getByRole("region", { name: /^(Assumptions|Questions)$/ });
+}
+
+/** Leaves the inspector or a page first. Assumptions isn't in the tab strip, so it opens from the command palette. */
 export async function openTab(page: Page, tab: TabName): Promise<Locator> {
+  const close = page.getByRole("button", { name: "Close inspector" });
+  const back = panePage(page).getByRole("button", { name: "Back", exact: true });
+  await analysisTab(page, "Overview").or(close).or(back).first().waitFor();
+  if (tab === "Assumptions") {
+    await runCommand(page, "Show assumptions");
+    return page.getByRole("region", { name: tab, exact: true });
+  }
+  if (await close.isVisible()) await close.click();
+  while (await back.isVisible()) await back.click();
   await analysisTab(page, tab).click();
   return page.getByRole("tabpanel", { name: tab });
 }
 
 export function paneSection(page: Page, heading: SectionName): Locator {
-  return page.getByRole("tabpanel").getByRole("region", { name: heading, exact: true }).first();
+  return page.getByRole("tabpanel").or(panePage(page)).getByRole("region", { name: heading, exact: true }).first();
+}
+
+/** Returns the sentence that leads Overview. */
+export function answer(page: Page): Locator {
+  return page.getByRole("tabpanel", { name: "Overview" }).getByRole("region", { name: "Answer", exact: true });
+}
+
+export function journeyRow(page: Page, name: string): Locator {
+  const rows = page.getByRole("region", { name: "Journeys", exact: true }).locator("li > button[aria-expanded]");
+  return rows.filter({ has: page.getByText(name, { exact: true }) });
+}
+
+/** Selects a journey, and returns its row with the details. */
+export async function openJourney(page: Page, name: string): Promise<Locator> {
+  const row = journeyRow(page, name);
+  if ((await row.getAttribute("aria-expanded")) === "false") await row.click();
+  return row.locator("..");
 }
 
 /** Opens the section's tab, and expands the section if it's collapsed. */
@@ -62,7 +107,7 @@ export async function visitEverySection(page: Page): Promise<void> {
   }
 }
 
-/** Returns one of the four tiles on the Overview tab. Its text is the label, the value, the range, and the status. */
+/** Returns one of the four tiles on the Overview tab. Its text includes the range and the status, for screen readers. */
 export function metricTile(page: Page, name: TileName): Locator {
   return page.getByRole("list", { name: "Key metrics" }).getByRole("button", { name: new RegExp(`^${name}`) });
 }

@@ -147,7 +147,7 @@ export function steadySuccessRatio(journey: JourneyOutcome): number {
   return isStalled(journey) ? 0 : journey.answeredRatio;
 }
 
-function successRateWithoutOutages({ answeredRatio, availability }: JourneyOutcome): number {
+export function successRateWithoutOutages({ answeredRatio, availability }: JourneyOutcome): number {
   return answeredRatio > 0 ? answeredRatio / availability : 0;
 }
 

@@ -1,8 +1,9 @@
-import { nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
+import { failedFractionOf } from "../failed-requests.ts";
 import {
   formatLoadMultiple,
   isLimitPending,
@@ -76,6 +77,16 @@ export const designMetrics = {
     },
     breakdown: saturationPoints,
     exactness: utilizationLaw,
+  },
+  failedFraction: {
+    title: "failed requests",
+    unit: "share",
+    read: ({ journeys }) => failedFractionOf(journeys),
+    precision: () => 2,
+    formula: "(errors + timeouts + requests above an overloaded component's capacity) / all requests",
+    breakdown: ({ journeys }, { design }) =>
+      journeys.map((journey) => [journeyName(design, journey.id), formatPercent(failedFractionOf([journey]))]),
+    exactness: approximate("Flow balance, with all components up", "Clients that give up and retry can fail more"),
   },
 } satisfies MetricDefinitions<AnalysisReport>;
 

@@ -181,6 +181,7 @@ export function withLikelyRanges(
   const { p99Ms = null, overloadChance = 0 } = itemById(likely.journeys, slowest) ?? {};
   const p99 = itemById(report.journeys, slowest)?.latencyMs.p99 ?? null;
   const { answeredRatio = null, overloadChance: chance = 0 } = itemById(likely.journeys, leastAvailable) ?? {};
+  const availability = itemById(report.journeys, leastAvailable)?.answeredRatio ?? null;
   const { slos } = report.verdict;
 
   function withOutlook(tile: MetricTile, slo: SloResult | undefined): MetricTile {
@@ -204,15 +205,14 @@ export function withLikelyRanges(
     maxThroughputOf(report),
   );
   const warning = describeLoadInRange(report, likely);
-  const status = throughput.status === "missed" ? "missed" : "near";
   return {
-    throughput: warning ? { ...throughput, status, description: `${warning} ${throughput.description}` } : throughput,
+    throughput: warning ? { ...throughput, description: `${throughput.description} ${warning}` } : throughput,
     latency: withOutlook(
       withRange(tiles.latency, "p99Ms", p99Ms, p99, overloadChance),
       displayedLatencySlo(report, slowest),
     ),
     availability: withOutlook(
-      withRange(tiles.availability, "availability", answeredRatio, null, chance >= 0.1 ? chance : 0),
+      withRange(tiles.availability, "availability", answeredRatio, availability, chance >= 0.1 ? chance : 0),
       slos.find((slo) => slo.type === "availability" && slo.journey === leastAvailable),
     ),
     cost: withOutlook(
@@ -247,7 +247,10 @@ function withRange(
         ? `${chance} chance of overload`
         : `${short}, or overload (${chance})`;
   const description = `${capitalize(likelyInFull)}. ${tile.description ?? ""}`.trimEnd();
-  return { ...tile, likely, likelyInFull, description };
+  const ranged = { ...tile, likely, likelyInFull, description };
+  if (range === null || text === null || value === null) return ranged;
+  const spread = range.map((end) => (metric === "availability" ? (1 - value) / (1 - end) : end / value));
+  return { ...ranged, spread };
 }
 
 /** Example: "130/s to 1,200/s". The user's own bounds aren't rounded to two digits. */

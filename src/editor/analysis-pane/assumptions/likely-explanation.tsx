@@ -2,14 +2,13 @@ import type { ReactElement } from "react";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
-import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../explanation-panel.module.css";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { useLikelyRanges } from "./use-likely-ranges.ts";
 
-/** Explains the likely range of a metric that a tile can show. */
+/** Gives the status and the likely range of a metric that a tile can show. */
 export function LikelyExplanation({ metric }: { readonly metric: MetricReference }): ReactElement | null {
   const session = useSessionCommands();
   const design = useDesign();
@@ -23,10 +22,9 @@ export function LikelyExplanation({ metric }: { readonly metric: MetricReference
   if (tile === undefined) return null;
   return (
     <section className={styles["assumptions"]}>
-      <h4>{capitalize(tile.likelyInFull ?? "likely range")}</h4>
-      <PaneNote>
-        {likely?.note ?? `${likelyRangeDefinition} A value that you set is exact, unless you give it a range.`}
-      </PaneNote>
+      <h4>{(tile.subject ?? "") + tile.detail}</h4>
+      <p>{tile.description}</p>
+      <PaneNote>{likely?.note ?? (tile.likely && likelyRangeDefinition)}</PaneNote>
       <PaneLink
         onClick={() => {
           session.explain(null);

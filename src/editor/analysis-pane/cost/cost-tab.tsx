@@ -41,10 +41,10 @@ export function CostTab() {
   const missing = describeMissingCosts(design, report);
   return (
     <TabBody>
-      {" "}
       <Total design={design} report={report} />
       <PaneSection id="component-cost" aside={`Per month, at ${formatMultiple(report.load)} peak load`}>
-        <BlockView blocks={componentCostTable({ design, report })} maxRows={8} />
+        <BlockView blocks={componentCostTable({ design, report })} maxRows={8} noteOf={() => null} />
+        <PaneNote>Click a cost to see its formula.</PaneNote>
         {missing.length === 0 ? null : (
           <PaneDetails summary="Excluded from the total">
             <BlockView blocks={list(missing)} />
@@ -74,15 +74,9 @@ function Total({ design, report }: { readonly design: Design; readonly report: A
   const over = overBudget(report);
   return (
     <div className={styles["total"]}>
-      <TileGrid aria-label="Total cost" data-ranges>
-        <Tile
-          tile={withLikelyRanges(headlineTiles(design, report, null), design, report, likely).cost}
-          onOpen={() => session.explain({ of: "cost", figure: "monthlyTotal" })}
-        />
-        <Tile
-          tile={doubledCostTile(report)}
-          onOpen={() => session.explain({ of: "cost", figure: "doubledMonthlyTotal" })}
-        />
+      <TileGrid aria-label="Total cost">
+        <Tile tile={withLikelyRanges(headlineTiles(design, report, null), design, report, likely).cost} page="prices" />
+        <Tile tile={doubledCostTile(report)} page="prices" />
       </TileGrid>
       <PaneNote>
         {monthlyByUse === 0 ? (

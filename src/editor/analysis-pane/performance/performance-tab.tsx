@@ -12,6 +12,7 @@ import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { BottlenecksSection } from "./bottlenecks-section.tsx";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
 import { LoadCurveSection } from "./load-curve-section.tsx";
 import { PeakBacklogSection } from "./peak-backlog-section.tsx";
@@ -49,6 +50,7 @@ export function PerformanceTab() {
       : `p50 ${formatLatency(p50, journey.targets)}, p99 ${formatLatency(p99, journey.targets)}${method}`;
   return (
     <TabBody>
+      <BottlenecksSection design={design} report={report} />
       <JourneyChoice {...view} />
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />

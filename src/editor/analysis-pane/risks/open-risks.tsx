@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { memo, useEffect, useRef, useState } from "react";
+import { memo, type ReactElement, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
@@ -7,24 +7,27 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { isSinglePoint, listedRisks, membersOf, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
-import { formatRiskCount, isOverload, openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { bySeverity } from "#src/core/results/finding.ts";
+import { isSinglePoint, listedRisks, membersOf, type RiskEntry } from "#src/core/risks/listed-risks.ts";
+import { formatRiskCount, isOverload, openRisks, openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
+import { showFailure } from "#src/editor/shared/question-actions.ts";
 import { RiskCard } from "#src/editor/shared/risks/risk-card.tsx";
+import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
-import { simulateOutage } from "#src/editor/shared/simulate.ts";
-import { findingsNodeSlice, showFindingsOf, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { findingsNodeSlice, showFindingsOf, showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { NoRisksNote, RiskRow } from "./risk-row.tsx";
+import { usePagedRows } from "../use-paged-rows.tsx";
+import { NoRisksNote } from "./no-risks-note.tsx";
 import styles from "./risks-tab.module.css";
 
 /** Fewer risks than this are easier to scan than to search. */
@@ -58,13 +61,8 @@ export function OpenRisks() {
       ? candidates
       : candidates.flatMap(membersOf).filter((risk) => searchTextOf(design, risk).includes(query));
   const isFiltered = filterName !== null || query !== "";
-  const acceptedCount = findings.filter((risk) => isSinglePoint(risk) && risk.acknowledged !== undefined).length;
-  const noSinglePoints =
-    acceptedCount > 0
-      ? `None, except ${acceptedCount} that you accepted.`
-      : findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
-        ? "None, but the design can't handle this load after some failures."
-        : "None. Requests succeed after any one instance fails, apart from failover time.";
+  const overloads = shown.filter(isOverload);
+  const others = shown.filter((risk) => !isOverload(risk)).sort(bySeverity);
   return (
     <>
       {filterName === null ? null : (
@@ -86,20 +84,47 @@ export function OpenRisks() {
         />
       ) : null}
       {isFiltered && shown.length === 0 ? <PaneNote>No risks match the filter.</PaneNote> : null}
-      {riskSections(shown).map(({ id, entries, note }) =>
-        entries.length === 0 && (isFiltered || (id !== "spofs" && id !== "other-risks")) ? null : (
-          <PaneSection key={id} id={id} count={entries.length}>
-            {entries.length > 0 ? (
-              <RiskList risks={entries} />
-            ) : (
-              <NoRisksNote>{id === "spofs" ? noSinglePoints : "None at this load."}</NoRisksNote>
-            )}
-            {note === null ? null : <PaneNote>{note}</PaneNote>}
-            {id === "spofs" && !isFiltered && !all.some(isOverload) ? <ToleratedOutages /> : null}
-          </PaneSection>
-        ),
+      {overloads.length === 0 ? null : (
+        <PaneSection id="overloaded" count={overloads.length}>
+          <RiskList risks={overloads} />
+        </PaneSection>
+      )}
+      {isFiltered ? null : <SinglePoints findings={findings} />}
+      {isFiltered && others.length === 0 ? null : (
+        <PaneSection id="other-risks" count={others.length}>
+          {others.length > 0 ? <RiskList risks={others} /> : <NoRisksNote>None at this load.</NoRisksNote>}
+        </PaneSection>
       )}
     </>
+  );
+}
+
+/** Names the single points of failure. Each links to its risk. */
+function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): ReactElement {
+  const session = useSessionCommands();
+  const design = useDesign();
+  const points = openRisks(findings).filter(isSinglePoint);
+  const { rows, more } = usePagedRows(points, pageSize);
+  const acceptedCount = findings.filter(isSinglePoint).length - points.length;
+  const noSinglePoints =
+    acceptedCount > 0
+      ? `None, except ${acceptedCount} that you accepted.`
+      : findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
+        ? "None, but the design can't handle this load after some failures."
+        : "None. Requests succeed after any one instance fails, apart from failover time.";
+  return (
+    <PaneSection id="spofs" count={points.length}>
+      <div className={styles["names"]}>
+        {points.length === 0 ? <NoRisksNote>{noSinglePoints}</NoRisksNote> : null}
+        {rows.map((risk) => (
+          <PaneLink key={findingKey(risk)} onClick={() => showRisk(session, risk)}>
+            {nodeName(design, risk.at[0] ?? "")}
+          </PaneLink>
+        ))}
+        {more}
+      </div>
+      {findings.some(isOverload) ? null : <ToleratedOutages />}
+    </PaneSection>
   );
 }
 
@@ -207,8 +232,11 @@ function ToleratedOutage({ id }: { readonly id: string }) {
   return (
     <p className={styles["remark"]}>
       <span>Requests survive an outage of {isolateRtl(name)}.</span>
-      <PaneLink aria-label={`Simulate outage of ${name}`} onClick={() => simulateOutage(session, id)}>
-        Simulate outage
+      <PaneLink
+        aria-label={`What if it fails: ${name}`}
+        onClick={() => showFailure(session, [{ type: "down", target: id }])}
+      >
+        What if it fails
       </PaneLink>
     </p>
   );

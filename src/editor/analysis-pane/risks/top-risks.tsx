@@ -1,37 +1,37 @@
+import type { ReactElement } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { formatRiskCount } from "#src/core/risks/open-risks.ts";
-import { useOpenRisks } from "#src/editor/shared/risks/use-risks.ts";
-import { showFindingsOf, showRisk } from "#src/editor/ui-store/pane-slices.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { otherRisks } from "#src/core/risks/other-risks.ts";
+import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
+import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
+import { showRisk } from "#src/editor/ui-store/pane-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
-import { PaneLink } from "../pane-text.tsx";
-import { NoRisksNote, RiskRow } from "./risk-row.tsx";
+import { NoRisksNote } from "./no-risks-note.tsx";
 
-const maxRows = 3;
+const maxRows = 2;
+/** Two lines per row, in pixels, so that the journeys stay in place when the risks arrive. */
+const minHeight = 40 * maxRows;
 
-export function TopRisks() {
+export function TopRisks(): ReactElement {
   const session = useSessionCommands();
-  const risks = useOpenRisks();
-  function showAll(): void {
-    showFindingsOf(session, null);
-    session.showPage("risks");
-  }
-  const link = (
-    <PaneLink onClick={showAll}>{`${risks.length === 1 ? "View" : "All"} ${formatRiskCount(risks.length)}`}</PaneLink>
-  );
+  const design = useDesign();
+  const headline = useSession((state) => state.headline);
+  const findings = useUi(findingsSlice);
+  const risks = headline === null ? [] : otherRisks(design, headline, findings).slice(0, maxRows);
   return (
-    <PaneSection id="top-risks" aside={risks.length === 0 ? null : link}>
-      {risks.length === 0 ? (
-        <NoRisksNote>No open risks at this load.</NoRisksNote>
-      ) : (
-        <ul>
-          {risks.slice(0, maxRows).map((risk) => (
-            <li key={findingKey(risk)}>
-              <RiskRow severity={risk.severity} title={risk.title} onClick={() => showRisk(session, risk)} />
-            </li>
-          ))}
-        </ul>
-      )}
+    <PaneSection id="top-risks">
+      <div style={{ minHeight }}>
+        {risks.length === 0 ? <NoRisksNote>None at this load.</NoRisksNote> : null}
+        {risks.map((risk) => (
+          <RiskRow
+            key={findingKey(risk)}
+            severity={risk.severity}
+            title={risk.members?.[0]?.title ?? risk.title}
+            onClick={() => showRisk(session, risk)}
+          />
+        ))}
+      </div>
     </PaneSection>
   );
 }

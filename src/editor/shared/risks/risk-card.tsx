@@ -6,7 +6,7 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/risks/format-evidence.ts";
 import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
-import { showDrill, showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { showDrill, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -23,8 +23,7 @@ import { SeverityBadge } from "./severity-badge.tsx";
 
 interface RiskCardProps {
   readonly risk: Risk;
-  /** Set if the card is an expanded row of a list. Otherwise the card is compact, and links to that row. */
-  readonly onCollapse?: () => void;
+  readonly onCollapse: () => void;
 }
 
 /** Shows a risk's impact and its fix, with actions to apply, simulate, or accept. */
@@ -35,7 +34,6 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
   const [isAccepting, setAccepting] = useState(false);
   const failure = failureOf(risk);
   const simulation = useSimulationOf(failure);
-  const isCompact = onCollapse === undefined;
   // The card is about to disappear, so move the focus to what contains it.
   const onResolved = (): void => {
     uiStore(session).set(toggledRiskSlice, null);
@@ -45,57 +43,38 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
     setAccepting(false);
     card.current?.querySelector("button")?.focus();
   };
-  const title = (
-    <>
-      <SeverityBadge severity={risk.severity} /> <b>{isolateRtl(risk.title)}</b>
-    </>
-  );
-  const secondaryAction = isCompact ? (
-    <button type="button" className={styles["quiet"]} onClick={() => showRisk(session, risk)}>
-      Details
-    </button>
-  ) : isReadOnly || isAccepting ? null : (
-    <button type="button" className={styles["quiet"]} onClick={() => setAccepting(true)}>
-      Accept risk
-    </button>
-  );
+  const secondaryAction =
+    isReadOnly || isAccepting ? null : (
+      <button type="button" className={styles["quiet"]} onClick={() => setAccepting(true)}>
+        Accept risk
+      </button>
+    );
   return (
     <article
       ref={card}
       className={styles["card"]}
       aria-label={risk.title}
-      data-compact={isCompact || undefined}
       data-failing={simulation === "failure" || undefined}
     >
-      {isCompact ? (
-        <div className={styles["title"]}>{title}</div>
-      ) : (
-        <button type="button" className={styles["title"]} aria-expanded="true" onClick={onCollapse}>
-          {title}
-          <ChevronUp size={14} />
-        </button>
-      )}
-      {isCompact ? (
-        <p className={styles["note"]}>{isolateRtl(risk.impact)}</p>
-      ) : (
-        <RiskImpact risk={risk} failure={failure} simulation={simulation} />
-      )}
+      <button type="button" className={styles["title"]} aria-expanded="true" onClick={onCollapse}>
+        <SeverityBadge severity={risk.severity} /> <b>{isolateRtl(risk.title)}</b>
+        <ChevronUp size={14} />
+      </button>
+      <RiskImpact risk={risk} failure={failure} simulation={simulation} />
       <div className={styles["fix"]}>
         {risk.fix === null ? (
           <RiskAdvice risk={risk}>{secondaryAction}</RiskAdvice>
         ) : (
-          <RiskFix risk={risk} fix={risk.fix} isCompact={isCompact} onApplied={onResolved}>
+          <RiskFix risk={risk} fix={risk.fix} onApplied={onResolved}>
             {secondaryAction}
           </RiskFix>
         )}
         {isAccepting ? <RiskAcceptForm risk={risk} onAccepted={onResolved} onCancel={cancelAccepting} /> : null}
       </div>
-      {isCompact ? null : (
-        <>
-          <RiskMissingSettings missing={risk.missing} />
-          <RiskDetails risk={risk} />
-        </>
-      )}
+      <RiskMissingSettings missing={risk.missing} />
+      <RiskDisclosure title="Evidence and response">
+        <RiskDetails risk={risk} />
+      </RiskDisclosure>
     </article>
   );
 }
@@ -147,16 +126,7 @@ function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
   );
 }
 
-/** A risk's evidence, runbook advice, and source. They start collapsed. */
 function RiskDetails({ risk }: { readonly risk: Risk }) {
-  return (
-    <RiskDisclosure title="Evidence and response">
-      <Content risk={risk} />
-    </RiskDisclosure>
-  );
-}
-
-function Content({ risk }: { readonly risk: Risk }) {
   const session = useSessionCommands();
   const design = useDesign();
   const node = design.nodes.get(risk.nodes[0] ?? "");

@@ -22,15 +22,13 @@ import { useFixEffect } from "./use-fix-effect.ts";
 interface RiskFixProps {
   readonly risk: Risk;
   readonly fix: Fix;
-  /** A compact fix has no risk count and no simulation. */
-  readonly isCompact: boolean;
   readonly onApplied: () => void;
   /** An action at the end of the button row. */
   readonly children: ReactNode;
 }
 
 /** Shows a fix with the metrics before and after it. It can be applied only after the analysis has verified it. */
-export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixProps) {
+export function RiskFix({ risk, fix, onApplied, children }: RiskFixProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
@@ -72,7 +70,7 @@ export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixPr
           <Skeleton lines={3} />
         ) : (
           <>
-            <MetricChanges changes={isCompact ? preview.changes : [...preview.changes, ...riskCountChange(effect)]} />
+            <MetricChanges changes={[...preview.changes, ...riskCountChange(effect)]} />
             {preview.assessment.outcome === "mitigates" ? (
               <p className={styles["note"]}>The risk remains. {preview.assessment.explanation}</p>
             ) : null}
@@ -89,7 +87,7 @@ export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixPr
             Apply fix
           </Button>
         )}
-        {!isCompact && (failure !== null || isOverload(risk)) ? (
+        {failure !== null || isOverload(risk) ? (
           <Button size="small" onClick={simulateWithFix}>
             Simulate with fix
           </Button>

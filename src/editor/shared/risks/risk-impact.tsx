@@ -1,5 +1,4 @@
 import { Power, Route } from "lucide-react";
-import { useRef } from "react";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
@@ -11,7 +10,8 @@ import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { ComponentTile } from "../components/component-tile.tsx";
-import { simulate, useShownRun } from "../simulate.ts";
+import { showFailure } from "../question-actions.ts";
+import { useShownRun } from "../simulate.ts";
 import styles from "./risk-card.module.css";
 
 /** Whether the canvas plays a risk's failure in the design itself, or in a copy with a fix. */
@@ -37,7 +37,6 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   const design = useDesign();
   const report = useSession((state) => state.report);
   const live = useUi(playbackSlice, (state) => (simulation === null ? null : state.live));
-  const status = useRef<HTMLDivElement>(null);
   useOutline(simulation === null ? risk.nodes : undefined);
   const predicted = report === null ? [] : predictedImpactChain(design, report, risk);
   const steps =
@@ -48,16 +47,11 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
         : liveImpactChain(design, risk, failure, live);
   // The chain of an outage says the same as its text, which is then under the details.
   const showsText = failure === null || predicted.length === 0;
-  function start(effect: ScenarioEffect): void {
-    // The button is about to disappear.
-    status.current?.focus();
-    simulate(session, [effect]);
-  }
   return (
     <div className={styles["impact"]}>
       {showsText ? <p className={styles["note"]}>{isolateRtl(risk.impact)}</p> : null}
       {failure === null ? null : (
-        <div ref={status} className={styles["status"]} tabIndex={-1} data-simulation={simulation ?? undefined}>
+        <div className={styles["status"]} data-simulation={simulation ?? undefined}>
           {simulation === null ? (
             <span>{steps.length === 0 ? null : "Predicted impact"}</span>
           ) : (
@@ -66,8 +60,8 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
           {simulation === "failure" ? (
             <span>Your design is unchanged</span>
           ) : (
-            <Button size="small" icon={<Power />} onClick={() => start(failure)}>
-              {failure.type === "cold" ? "Simulate cache flush" : "Simulate outage"}
+            <Button size="small" icon={<Power />} onClick={() => showFailure(session, [failure])}>
+              {failure.type === "cold" ? "What if it's flushed" : "What if it fails"}
             </Button>
           )}
         </div>

@@ -1,6 +1,5 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { listedRisks } from "#src/core/risks/listed-risks.ts";
 import { isOverload, openRisksOf } from "#src/core/risks/open-risks.ts";
 import { unchecked } from "#src/editor/session/ports.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -45,11 +44,6 @@ export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
   });
   return findingsOf(session.store.getState());
 });
-
-/** Returns the design's open risks, most severe first. */
-export function useOpenRisks(): readonly Risk[] {
-  return useUi(findingsSlice, listedRisks);
-}
 
 /** Returns a component's open risks, most severe first. */
 export function useNodeRisks(nodeId: string): readonly Risk[] {

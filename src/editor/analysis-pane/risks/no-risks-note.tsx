@@ -1,39 +1,9 @@
-import { ChevronRight, ChevronUp } from "lucide-react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Severity } from "#src/core/results/finding.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import styles from "./risk-row.module.css";
-
-interface RiskRowProps {
-  readonly severity: Severity;
-  readonly title: string;
-  /** The second line. A row with one expands in place, and a row without one is a link. */
-  readonly summary?: string;
-  readonly isExpanded?: boolean;
-  readonly onClick: () => void;
-}
-
-export function RiskRow({ severity, title, summary, isExpanded = false, onClick }: RiskRowProps) {
-  return (
-    <button
-      type="button"
-      className={styles[summary === undefined ? "link" : "row"]}
-      aria-expanded={summary === undefined ? undefined : isExpanded}
-      title={summary === undefined ? title : undefined}
-      onClick={onClick}
-    >
-      <SeverityBadge severity={severity} /> <span className={styles["title"]}>{isolateRtl(title)}</span>
-      {summary === undefined ? null : <span className={styles["summary"]}> {isolateRtl(summary)}</span>}
-      {isExpanded ? <ChevronUp size={14} /> : <ChevronRight size={14} />}
-    </button>
-  );
-}
 
 /** Says that a list of risks is empty, or else why the analysis can't tell. */
 export function NoRisksNote({ children }: { readonly children: string }) {

@@ -1,0 +1,28 @@
+import type { Design } from "#src/core/design/document.ts";
+import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
+import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { bySeverity } from "#src/core/results/finding.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { unboundedLoopRuleId } from "./classify-risk.ts";
+import { listedRisks, problemOf, type RiskEntry } from "./listed-risks.ts";
+import { isOverload } from "./open-risks.ts";
+
+/** Lists the risks by severity, without the problem that the lead sentence names. */
+export function otherRisks(design: Design, report: HeadlineReport, findings: readonly Risk[]): readonly RiskEntry[] {
+  const { tone, node } = leadSentence(design, report);
+  const { overloaded, collapse, failing } = report.verdict;
+  const [slo] = missedSlos(report.verdict);
+  function isNamed(risk: Risk): boolean {
+    if (risk.rule === unboundedLoopRuleId) return true;
+    if (problemOf(risk) === `capacity ${node}`) return true;
+    if (overloaded) return isOverload(risk);
+    if (collapse) return risk.rule === "structure.retry-storm" && risk.nodes.includes(collapse.node);
+    if (failing?.timeout)
+      return risk.rule.endsWith("aggressive-timeout") && risk.nodes.includes(failing.timeout.callee);
+    if (slo === undefined || risk.rule !== `target.${slo.type}-missed`) return false;
+    return slo.type === "budget" || risk.at.includes(slo.journey);
+  }
+  const others = tone === "plain" ? findings : findings.filter((risk) => !isNamed(risk));
+  return listedRisks(others).toSorted(bySeverity);
+}

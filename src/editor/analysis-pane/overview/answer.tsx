@@ -1,0 +1,57 @@
+import { type ReactElement, useState } from "react";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
+import { type LeadSentence, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
+import { useShownRun } from "#src/editor/shared/simulate.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import styles from "./answer.module.css";
+
+const plain = (title: string, detail = ""): LeadSentence => ({
+  tone: "plain",
+  title,
+  detail,
+  caveat: null,
+  node: null,
+});
+
+const scenario = plain("Simulating a scenario.", "The metrics follow the playhead. Your design is unchanged.");
+
+/** The sentence that leads Overview, and its fixes. */
+export function Answer(): ReactElement {
+  // A simulated failure or fix would contradict the analysis.
+  const isScenario = useShownRun(({ effects, config }) => effects.length > 0 || config.fixedDesign !== undefined);
+  const sentence = useLeadSentence();
+  const { tone, title, detail, caveat } = isScenario ? scenario : sentence;
+  return (
+    <>
+      <section className={styles["answer"]} aria-label="Answer" aria-live="polite" data-tone={tone}>
+        <h3>{isolateRtl(title)}</h3> <p>{isolateRtl(detail)}</p> {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
+      </section>
+      {isScenario ? null : <LeadFixes />}
+    </>
+  );
+}
+
+export function describeMissingReport({ design, analysisProblems, analysisFailure }: SessionState): string {
+  if (!hasTraffic(design)) return "No traffic yet";
+  return analysisProblems.length > 0 || analysisFailure !== null ? "Not computed" : "Computing";
+}
+
+function useLeadSentence(): LeadSentence {
+  const design = useDesign();
+  const headline = useSession((state) => state.headline);
+  const reason = useSession(describeMissingReport);
+  const [lastLimit, setLastLimit] = useState<string | null>(null);
+  if (headline === null) return plain(`${reason}.`);
+  const sentence = leadSentence(design, headline);
+  // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
+  const isHealthy = sentence.tone === "plain" && hasTraffic(design);
+  if (isHealthy && isLimitPending(headline)) return { ...sentence, detail: lastLimit ?? sentence.detail };
+  const limit = isHealthy ? sentence.detail : null;
+  if (limit !== lastLimit) setLastLimit(limit);
+  return sentence;
+}
