@@ -3,7 +3,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { describeExportError } from "#src/editor/export/describe-export-error.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { ExportEntries } from "#src/editor/export/export-entries.tsx";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { type Action, type ActionRegistry, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
@@ -189,7 +188,6 @@ export function Editor({ slots }: { readonly slots: EditorSlots }) {
         }
         notices={slots.notices ?? <StorageNotices health={health} isEditing />}
         people={<ParticipantsBarHost />}
-        shareEntries={<ExportEntries />}
         onHome={goHome}
       />
       <DrillHost />

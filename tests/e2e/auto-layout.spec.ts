@@ -43,8 +43,8 @@ test("auto layout fits 60 legible names at 1920×1080 with the pane closed", { t
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openHome(page);
   await dropFile(page, "shop.line.txt", generateSketch(1, 60));
-  await page.getByRole("button", { name: "Analysis", exact: true, pressed: true }).click();
-  await runCommand(page, "Auto layout");
+  await page.getByRole("button", { name: "Analyze", pressed: true }).click();
+  await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: "Auto layout" }).click();
   await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled({ timeout: 60_000 });
   await expect.poll(() => legibleNames(page)).toHaveLength(60);
 });

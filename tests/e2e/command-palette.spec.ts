@@ -60,13 +60,12 @@ test("the command palette has every export and menu action, and opens the manual
     items.map((item) => document.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()?.textContent ?? "");
   const menu = page.getByRole("menu");
   for (const openMenu of [
-    () => page.getByRole("button", { name: "Export", exact: true }).click(),
     () => page.getByRole("button", { name: "Menu", exact: true }).click(),
     () => page.locator(".react-flow__pane").click({ button: "right", position: { x: 4, y: 4 } }),
     () => componentNode(page, "Redirect API").click({ button: "right" }),
   ]) {
     await openMenu();
-    const items = menu.locator("[role^=menuitem]");
+    const items = menu.locator("[role^=menuitem]:not([aria-haspopup])");
     await expect(items.last()).toBeInViewport({ ratio: 1 });
     labels.push(...(await items.evaluateAll(labelsOf)));
     await page.keyboard.press("Escape");

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { metricTile, paneSection } from "./support/analysis-pane.ts";
+import { metricTile } from "./support/analysis-pane.ts";
 import { boxOf } from "./support/canvas.ts";
 import {
   componentNode,
@@ -21,12 +21,11 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   await openTemplate(page);
   const bottleneck = componentNode(page, "Redirect API");
   await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
-  const journeyRow = paneSection(page, "Journeys").getByRole("listitem").filter({ hasText: "Follow a link" }).first();
-  const latency = journeyRow.getByRole("button", { name: /p99 latency of Follow a link/ });
-  await expect(latency).toContainText(/\d\sms/u);
-  const saturation = /Saturates at ([\d,]+\sreq\/s)/u;
-  const [, saturationRate = "no rate"] = saturation.exec(await page.getByText(saturation).innerText()) ?? [];
-  await expect(paneSection(page, "Bottlenecks"), "the slider agrees with the pane").toContainText(saturationRate);
+  const latency = metricTile(page, "p99 latency");
+  await expect(latency).toContainText(/\d\s?ms/u);
+  const field = page.getByRole("textbox", { name: "Load", exact: true });
+  const track = loadSlider(page).locator("..");
+  const trackBox = await boxOf(track);
   await page.evaluate(() => performance.mark("drag"));
 
   const { x, y } = await sliderCenter(page);
@@ -40,10 +39,10 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   expect(loads, "the slider follows the pointer").toEqual([...loads].sort((first, second) => first - second));
   const load = loads.at(-1) ?? 0;
   expect(load).toBeGreaterThan(2.5);
-  await expect(page.getByText(`Load ${load}×`).last()).toBeVisible();
+  await expect(field).toHaveValue(/^\d+,000$/);
+  expect(await boxOf(track), "Keep and Reset don't move the slider").toEqual(trackBox);
   await expect(bottleneck).toHaveAccessibleName(/overloaded/u);
-  await expect(latency).not.toContainText(/\d\s?ms/u);
-  await expect(journeyRow.getByRole("img", { name: /^Unbounded/ })).toBeVisible();
+  await expect(latency).toContainText("Overloaded");
   await expect(page.getByText(/Redirect API is overloaded/).first()).toBeVisible();
 
   for (let offset = 80; offset >= -80; offset -= 8) await page.mouse.move(x + offset, y);
@@ -52,12 +51,27 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   expect(low).toBeLessThan(0.5);
   await expect(bottleneck).not.toHaveAccessibleName(/overloaded/u);
   await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
-  await expect(latency).toContainText(/\d\sms/u);
-  await expect(journeyRow.getByRole("img")).toHaveCount(0);
+  await expect(latency).toContainText(/\d\s?ms/u);
   expect(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
 
-  await page.getByRole("button", { name: "Reset to 1×" }).click();
+  await page.getByRole("button", { name: "Reset load" }).click();
   await expect(bottleneck).toHaveAccessibleName(/34,700 per second/u);
+
+  await test.step("a typed load is a preview until it's kept, as one edit", async () => {
+    const peak = await field.inputValue();
+    await field.fill("1");
+    await field.press("Enter");
+    await expect(field).toHaveAccessibleDescription(/You can preview [\d,]+ to/);
+    await field.fill(String(1.5 * Number(peak.replace(",", ""))));
+    await expect(bottleneck).toHaveAccessibleName(/52,\d+ per second/u);
+    await page.getByRole("button", { name: "Keep load" }).click();
+    await expect(loadSlider(page)).toBeFocused();
+    expect(await currentLoad(page)).toBe(1);
+    await expect(field).toHaveValue(/^57,/);
+    await page.getByRole("button", { name: "Undo: Keep load" }).click();
+    await expect(field).toHaveValue(peak);
+    await expect(bottleneck).toHaveAccessibleName(/34,700 per second/u);
+  });
 
   await test.step("a command sets the slider to max throughput, and that tile shows its explanation", async () => {
     await runCommand(page, "Set load to max throughput");
@@ -138,7 +152,7 @@ test("a short simulation refines the latency after the load settles", { tag: "@p
   await loadSlider(page).press("ArrowLeft");
   await expect(tile, "the analytic result comes first").not.toContainText("±");
   expect(await boxOf(tile), "the layout doesn't move").toEqual(refinedBox);
-  await page.getByRole("button", { name: "Reset to 1×" }).click();
+  await page.getByRole("button", { name: "Reset load" }).click();
   await expect(tile).toHaveText(refinedText, { useInnerText: true });
 
   await tile.click();

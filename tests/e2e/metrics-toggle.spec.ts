@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { boxOf, componentNodes, openEmptyDesign, pasteText, settledBoxOf } from "./support/canvas.ts";
+import { componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { componentNode, dropFile, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
@@ -11,8 +11,6 @@ async function openTicketBooking(page: Page): Promise<void> {
   await expect(componentNodes(page)).toHaveCount(11);
   await expect(savedIndicator(page)).toBeVisible();
 }
-
-const nodeBoxes = async (page: Page) => Promise.all((await componentNodes(page).all()).map(boxOf));
 
 test("a design shows no metrics until its client has a rate, which takes five keystrokes", async ({ page }) => {
   await openTicketBooking(page);
@@ -26,11 +24,11 @@ test("a design shows no metrics until its client has a rate, which takes five ke
   await expect(page.getByPlaceholder("Requests per second")).toBeVisible();
   for (const key of ["1", "k", "/", "s", "Enter"]) await page.keyboard.press(key);
   await expect(componentNode(page, "Fans")).toHaveAccessibleName(/1,000 per second/u);
-  await expect(componentNode(page, "Booking API").getByText(/%/).filter({ visible: true })).toBeVisible();
+  await expect(componentNode(page, "Booking API")).toContainText(/\d%/);
   await expect(page.getByPlaceholder("Requests per second")).toBeHidden();
 });
 
-test("the = key toggles metrics without moving components, and the choice is saved per design", {
+test("Analyze toggles the metrics and the pane, and the choice is saved per design", {
   tag: "@prove",
 }, async ({ page }) => {
   await openTicketBooking(page);
@@ -44,33 +42,42 @@ test("the = key toggles metrics without moving components, and the choice is sav
   await expect(ratePrompt).toHaveValue("many");
   await ratePrompt.fill("1k");
   await ratePrompt.press("Enter");
-  const metric = componentNode(page, "Booking API").getByText(/%/).filter({ visible: true });
-  await expect(metric).toBeVisible();
-
-  // The first rate opens the analysis pane, which moves the diagram.
-  await settledBoxOf(componentNode(page, "Booking API"));
-  const before = await nodeBoxes(page);
-  await page.keyboard.press("=");
-  await expect(metric).toBeHidden();
-  expect(await nodeBoxes(page)).toEqual(before);
+  const api = componentNode(page, "Booking API");
+  const analyze = page.getByRole("button", { name: "Analyze" });
+  async function expectAnalysis(isOn: boolean): Promise<void> {
+    await expect(analyze).toHaveAttribute("aria-pressed", String(isOn));
+    await expect(page.getByRole("tab", { name: "Overview" })).toBeVisible({ visible: isOn });
+    await expect(api.getByText(/%/).first()).toBeAttached({ attached: isOn });
+  }
+  await expectAnalysis(true);
+  await analyze.click();
+  await expectAnalysis(false);
   await page.reload();
-  await expect(componentNodes(page)).toHaveCount(11);
-  await expect(componentNode(page, "Booking API")).toBeVisible();
-  await expect(componentNodes(page).getByText(/%/).filter({ visible: true })).toHaveCount(0);
-  const hidden = await nodeBoxes(page);
+  await api.click();
+  await expectAnalysis(false);
+
+  await page
+    .getByRole("toolbar", { name: "Actions for Booking API" })
+    .getByRole("button", { name: /settings/i })
+    .click();
+  await page.getByRole("button", { name: "Close inspector" }).click();
+  await expectAnalysis(false);
   await page.keyboard.press("=");
-  await expect(metric).toBeVisible();
-  expect(await nodeBoxes(page)).toEqual(hidden);
+  await expectAnalysis(true);
 });
 
-test("asking for metrics without a client offers one in front of the entry component", async ({ page }) => {
+test("Simulate without traffic offers a client, asks for its rate, and then starts", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "api -> postgres\nlb -> api");
-  await page.getByRole("switch", { name: "Metrics" }).click();
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
   await page.getByLabel("Messages").getByRole("button", { name: "Add client" }).click();
   await expect(page.getByRole("group", { name: /^Client to Load balancer/ })).toHaveCount(1);
   await expect(page.getByRole("textbox", { name: "Requests per second" })).toBeFocused();
   await page.keyboard.type("500");
   await page.keyboard.press("Enter");
+  await expect(page.getByRole("figure", { name: "Successful requests" })).toContainText(/\d offered/, {
+    timeout: 45_000,
+  });
+  await page.keyboard.press("Escape");
   await expect(componentNode(page, "API")).toHaveAccessibleName(/utilization \d/);
 });

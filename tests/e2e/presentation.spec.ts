@@ -7,7 +7,8 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("presentation mode steps through slides, and Escape returns to the editor", async ({ page }) => {
   await openTemplate(page, "URL shortener");
-  await page.keyboard.press("Alt+z");
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: "Present" }).click();
   const title = page.getByRole("region", { name: "Slide", exact: true }).getByRole("heading");
   await expect(title).toHaveText("URL shortener");
   await expect(page.getByRole("banner")).toBeHidden();

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { analysisButton, componentNodes, coveredComponents, settledBoxOf } from "./support/canvas.ts";
-import { clickMenuItem, componentNode, openTemplate, renameDesign } from "./support/editor.ts";
+import { componentNodes, coveredComponents, settledBoxOf } from "./support/canvas.ts";
+import { clickMenuItem, componentNode, openTemplate, renameDesign, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -24,7 +24,7 @@ for (const pointer of ["mouse", "finger"] as const) {
     test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
       await openTemplate(page);
       await renameDesign(page, "A design name that is much too long for the top bar of a laptop");
-      await analysisButton(page).click();
+      await runCommand(page, "Analysis pane");
       await componentNode(page, "Redirect API").click();
       for (const [name, width, height] of viewports) {
         await page.setViewportSize({ width, height });
@@ -32,7 +32,7 @@ for (const pointer of ["mouse", "finger"] as const) {
         await settledBoxOf(page.getByRole("banner"));
         expect(await findCoveredControls(page), name).toEqual([]);
         if (height >= 500) continue;
-        const dock = page.getByRole("button", { name: "Load 1× and quick add" });
+        const dock = page.getByRole("button", { name: "Load and quick add" });
         await dock.click();
         await expect(page.getByRole("slider", { name: "Load" })).toBeInViewport({ ratio: 1 });
         expect(await findCoveredControls(page), `${name}, with the dock expanded`).toEqual([]);
@@ -81,7 +81,7 @@ test("at 1280 × 720, the palette shows every label beside the pane, and the dia
   await page.setViewportSize({ width: 1280, height: 720 });
   await openTemplate(page);
   const palette = page.getByRole("complementary", { name: "Component palette" });
-  for (const label of ["Client", "Shard", "Replica", "External", "More"])
+  for (const label of ["Client", "Shard", "Replica", "Queue", "More"])
     await expect(palette.getByText(label, { exact: true })).toBeInViewport({ ratio: 1 });
   const count = await componentNodes(page).count();
   const expectUncovered = async () => {
@@ -98,10 +98,10 @@ test("at 1280 × 720, the palette shows every label beside the pane, and the dia
   await page.keyboard.press("Escape");
   await expect.poll(expectUncovered).toBeCloseTo(cardWidth, 0);
 
-  await analysisButton(page).click();
+  await runCommand(page, "Analysis pane");
   await page.keyboard.press("Control+0");
   await settledBoxOf(componentNode(page, "Redirect API"));
-  await analysisButton(page).click();
+  await runCommand(page, "Analysis pane");
   await expect(expectUncovered).toPass();
   await clickMenuItem(page, "Component palette");
   await expect(palette).toHaveCount(0);

@@ -224,7 +224,7 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
 
 test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
   await press(page, "Simulate");
   await page.waitForTimeout(4000);
@@ -259,7 +259,7 @@ test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: 
 
 test("version history compares the design with another design", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   for (const [name, source] of Object.entries({
     Plain: "web 300/s -> api x1 -> pg",
     Cached: "web 300/s -> api x2 -> redis, pg",

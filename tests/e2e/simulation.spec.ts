@@ -43,9 +43,9 @@ test("failing a component during a simulation raises the error rate until it rec
   await simulate(page);
   const database = componentNode(page, "Database");
   await expect(successChart(page)).toHaveAttribute("data-alert", "false");
-  await player(page).getByRole("button", { name: "Inject failure" }).click();
-  await page.getByRole("combobox", { name: "Target" }).selectOption({ label: "Database" });
-  await page.getByRole("button", { name: "Inject", exact: true }).click();
+  await database.click();
+  await page.keyboard.press("x");
+  await page.getByRole("button", { name: "Close inspector" }).click();
   await expect(player(page).getByRole("heading")).toContainText("Database outage");
   await expect(database).toHaveAccessibleName(/down/i, longTimeout);
   await expect(successChart(page)).toHaveAttribute("data-alert", "true", longTimeout);
@@ -67,7 +67,9 @@ test("failing a component during a simulation raises the error rate until it rec
 
   await test.step("an outage starts after 10 s, an edit restarts it, and Escape ends it", async () => {
     await database.click({ button: "right" });
-    await page.getByRole("menuitem", { name: "Simulate outage" }).click();
+    await page.getByRole("menuitem", { name: "What if it fails" }).click();
+    await whatIfPanel(page).getByLabel("Type of failure").selectOption("is down");
+    await simulate(page);
     await expect(successChart(page)).toHaveAttribute("data-alert", "false");
     await runCommand(page, "Duplicate selection");
     await expect(page.getByText("The design changed, so the simulation restarted.")).toBeVisible();
@@ -77,7 +79,7 @@ test("failing a component during a simulation raises the error rate until it rec
     await expect(database).not.toHaveAccessibleName(/down/i);
     await page.keyboard.press("Escape");
     await expect(player(page)).toHaveCount(0);
-    await expect(metricTile(page, "Max throughput")).toBeVisible();
+    await expect(loadSlider(page)).toBeVisible();
   });
 });
 
@@ -121,7 +123,7 @@ test("a scenario can be edited on its timeline", { tag: "@prove" }, async ({ pag
         effects: [{ type: "traffic", amount: 4, atMs: 5000, forMs: 20000 }, expect.objectContaining({ type: "down" })],
       }),
     );
-    await panel.getByRole("button", { name: "Play on the canvas" }).click();
+    await page.getByRole("button", { name: "Simulate", exact: true }).click();
     await expect(player(page).getByRole("heading")).toContainText("Black Friday");
     await page.keyboard.press("Escape");
     await panel.getByRole("button", { name: "Delete saved question" }).click();
@@ -201,10 +203,9 @@ test("the simulation has no accessibility violations", async ({ page }) => {
   await openTemplate(page, template);
   await newScenario(page);
   await expectAccessible(page, "with a scenario", "[role=tabpanel]");
-  await page.getByRole("button", { name: "Play on the canvas" }).click();
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
   await player(page).getByRole("radio", { name: "10×" }).check();
   await expect(player(page).getByRole("status")).toContainText("is down", longTimeout);
   await player(page).getByRole("button", { name: "Pause" }).click();
-  await player(page).getByRole("button", { name: "Inject failure" }).click();
   await expectAccessible(page, "playing");
 });

@@ -3,12 +3,14 @@ import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { runCli } from "#tests/support/run-cli.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
@@ -26,12 +28,10 @@ const plain = (text: string) => text.replace(/\s/g, " ");
 const instancesOf = ({ nodes }: AnalysisReport) =>
   Object.fromEntries(nodes.map(({ id, instances }) => [id, instances]));
 
-function withTypedRates(design: Design, factor: number): Design {
-  const journeys = [...design.journeys.values()].map((journey) => ({
-    ...journey,
-    ratePerSecond: Number(journey.ratePerSecond) * factor,
-  }));
-  return { ...design, journeys: indexById(journeys) };
+function withKeptLoad(design: Design, load: number): Design {
+  const kept = keepLoad(design, { load });
+  if (!kept.ok) throw new Error(kept.problem.message);
+  return finishEdit(design, kept.value);
 }
 
 function expectSameResults(slid: AnalysisReport, typed: AnalysisReport) {
@@ -70,10 +70,15 @@ describe("the load slider", () => {
     expectSameResults(slide(open(rate), load), reportOf(open(rate * load)));
   });
 
+  it("matches the kept load if the requirements set the storage growth", async () => {
+    const design = await templateDesign("file-sync");
+    expectSameResults(slide(design, 2), reportOf(withKeptLoad(design, 2)));
+  });
+
   const cases = [...sampleOf(realisticDesigns, 5), ...generatedDesigns(bySize({ small: 2, full: 30 }))];
-  it.each(cases)("matches typed rates in $id", ({ open }) => {
+  it.each(cases)("matches the kept load in $id", ({ open }) => {
     for (const load of bySize({ small: [2.5], full: [0.3, 2.5, 20] }))
-      expectSameResults(slide(open(), load), reportOf(withTypedRates(open(), load)));
+      expectSameResults(slide(open(), load), reportOf(withKeptLoad(open(), load)));
   });
 });
 
@@ -125,5 +130,5 @@ it("resizes on the command line only with --scale", () => {
   const input = "client 1k/s -> lb -> service -> database";
   const run = (...flags: string[]) => runCli(["analyze", "-", "--load", "5", "--check", ...flags], { input });
   expect(run()).toMatchObject({ status: 1, stdout: expect.stringContaining("Add --scale") });
-  expect(run("--scale")).toMatchObject({ status: 0, stdout: expect.stringContaining("Service × 4") });
+  expect(run("--scale", "--all")).toMatchObject({ status: 0, stdout: expect.stringContaining("Service × 4") });
 });

@@ -1,4 +1,4 @@
-import { Maximize, Minus, Plus } from "lucide-react";
+import { Maximize, Minus, Plus, Workflow } from "lucide-react";
 import type { ReactNode } from "react";
 import { useAction } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -7,20 +7,13 @@ import { useZoomPercent } from "./react-flow-viewport.ts";
 
 export function CanvasControls() {
   const percent = useZoomPercent();
-  const resetZoom = useAction("zoom-natural");
   return (
     <div className={styles["controls"]} role="toolbar" aria-label="View" data-over-drawing data-yields="player">
       <ActionButton id="zoom-out" icon={<Minus />} />
-      <button
-        type="button"
-        className={styles["percent"]}
-        aria-label={`Zoom ${percent}%. Reset to 100%`}
-        onClick={() => resetZoom?.action.run()}
-      >
-        {percent}%
-      </button>
+      <span className={styles["percent"]}>{percent}%</span>
       <ActionButton id="zoom-in" icon={<Plus />} />
-      <FitButton className={styles["fit"]} />
+      <FitButton className={styles["essential"]} />
+      <ActionButton id="arrange" icon={<Workflow />} className={styles["essential"]} />
     </div>
   );
 }

@@ -8,7 +8,6 @@ import {
   Minus,
   MousePointer2,
   MoveUpRight,
-  Network,
   Pencil,
   Square,
   StickyNote,
@@ -19,6 +18,7 @@ import { Toolbar } from "radix-ui";
 import type { ReactElement, ReactNode } from "react";
 import type { Tool } from "#src/editor/session/session.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { wideToolbarQuery } from "#src/editor/shared/pane-layout.ts";
 import { useAction, useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
@@ -46,12 +46,11 @@ const entries: readonly ToolEntry[] = [
   { actionId: "tool-line", Icon: Minus, toolName: "line" },
   { actionId: "tool-actor", Icon: UserRound },
   { actionId: "add-picture", Icon: ImagePlus },
-  { actionId: "arrange", Icon: Network },
 ];
 
-/** The drawing tools, as a row of buttons and an overflow menu. Narrow windows have fewer buttons. */
+/** The drawing tools, as a row of buttons. The overflow menu appears in narrow windows, and while one of its tools is active. */
 export function DrawingTools(): ReactElement {
-  const isWide = useMedia("(min-width: 1200px), (min-width: 1100px) and (not (pointer: coarse))");
+  const isWide = useMedia(wideToolbarQuery);
   const isMedium = useMedia("(min-width: 1000px), (min-width: 900px) and (not (pointer: coarse))");
   const buttonCount = isWide ? 8 : isMedium ? 4 : 0;
   const overflow = entries.slice(buttonCount);
@@ -62,14 +61,16 @@ export function DrawingTools(): ReactElement {
       {entries.slice(0, buttonCount).map((entry) => (
         <ToolButton key={entry.actionId} {...entry} />
       ))}
-      <Menu
-        trigger={
-          <Toolbar.Button className={styles["tool"]} aria-label="More tools" data-active={active && ""}>
-            <TriggerIcon />
-          </Toolbar.Button>
-        }
-        items={<OverflowEntries tools={overflow} />}
-      />
+      {isWide && active === undefined ? null : (
+        <Menu
+          trigger={
+            <Toolbar.Button className={styles["tool"]} aria-label="More tools" data-active={active && ""}>
+              <TriggerIcon />
+            </Toolbar.Button>
+          }
+          items={<OverflowEntries tools={overflow} />}
+        />
+      )}
     </Toolbar.Root>
   );
 }
@@ -101,9 +102,7 @@ function OverflowEntries({ tools }: { readonly tools: readonly ToolEntry[] }): R
   const toolEntries = tools.flatMap(({ actionId, Icon }) =>
     actionEntries([actionId], actions, state).map((entry): MenuEntry => ({ ...entry, ...{ icon: <Icon /> } })),
   );
-  return (
-    <MenuEntries entries={[...toolEntries, ...actionEntries(["-", "keep-tool", "toggle-parts"], actions, state)]} />
-  );
+  return <MenuEntries entries={[...toolEntries, ...actionEntries(["-", "keep-tool"], actions, state)]} />;
 }
 
 /** Returns the tool's name, such as "pan", or the type that it adds, such as "client". */

@@ -35,9 +35,7 @@ const commonKinds: readonly (readonly [kind: string, label: string])[] = [
   ["relational-database", "Database"],
   ["shard", "Shard"],
   ["read-replica", "Replica"],
-  ["object-storage", "Storage"],
   ["queue", "Queue"],
-  ["external-api", "External"],
 ];
 
 /** A column of the most common component types. More opens the searchable list of all types beside it. */

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
+import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { idsOf } from "#src/core/util/collections.ts";
@@ -217,6 +218,15 @@ export function sessionActions(session: Session): readonly Action[] {
       run: () => session.setLoad(1),
     },
     {
+      id: "keep-load",
+      name: "Keep load",
+      group: "design",
+      disabledReason: (state) => (state.load === 1 ? "Preview another load first." : requireEditable(state)),
+      run: () => {
+        if (session.runOrNotify("Keep load", keepLoad, { load: getState().load })) session.setLoad(1);
+      },
+    },
+    {
       id: "load-limit",
       name: "Set load to max throughput",
       group: "design",
@@ -227,6 +237,20 @@ export function sessionActions(session: Session): readonly Action[] {
         const limit = report && limitsOf(report).loadLimit;
         if (limit != null) session.setLoad(roundDown(limit.load));
       },
+    },
+    {
+      id: "pane-questions",
+      name: "Show questions",
+      group: "panes",
+      keywords: ["least certain", "check defaults", "confirm all"],
+      run: () => session.showPage("questions"),
+    },
+    {
+      id: "handled-by",
+      name: "Choose services for journeys",
+      group: "design",
+      keywords: ["handled by", "route", "gateway", "guess"],
+      run: () => session.showPage("routes"),
     },
     ...paneCommands.map(
       ([id, page, title = pageTitle(page)]): Action => ({

@@ -1,25 +1,12 @@
 import { Search } from "lucide-react";
-import { Button } from "../widgets/button.tsx";
-import { classNames } from "../widgets/class-names.ts";
-import { Kbd } from "../widgets/kbd.tsx";
-import styles from "./command-palette-button.module.css";
+import type { ReactNode } from "react";
+import { IconButton } from "../widgets/icon-button.tsx";
 
 interface CommandPaletteButtonProps {
   readonly onClick: () => void;
   readonly className?: string | undefined;
 }
 
-/** Opens the command palette. The button is styled like a search field. */
-export function CommandPaletteButton({ onClick, className }: CommandPaletteButtonProps) {
-  return (
-    <Button
-      className={classNames(styles["find"], className)}
-      icon={<Search />}
-      onClick={onClick}
-      aria-label="Search commands"
-      aria-keyshortcuts="Control+K"
-    >
-      <span>Search commands</span> <Kbd keys="Ctrl+K" />
-    </Button>
-  );
+export function CommandPaletteButton(props: CommandPaletteButtonProps): ReactNode {
+  return <IconButton label="Search commands" shortcut="Ctrl+K" icon={<Search />} {...props} />;
 }

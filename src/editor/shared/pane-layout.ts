@@ -31,6 +31,9 @@ export const sideBySideQuery = "(min-width: 1200px), (min-width: 1000px) and (no
 /** Matches small touch screens, where the toolbar is at the bottom and the right pane slides up from there. */
 export const smallTouchScreenQuery = "(pointer: coarse) and (max-width: 1199px)";
 
+/** Matches windows whose top bar has a button for each common drawing tool. The main menu has the other tools. */
+export const wideToolbarQuery = "(min-width: 1200px), (min-width: 1100px) and (not (pointer: coarse))";
+
 const key = "plimsoll.panes";
 /** From this window width, the right pane starts wide enough for most table columns. */
 const wideWindowWidth = 1600;
@@ -105,14 +108,16 @@ export function revealAnalysisPane(): void {
   changePaneLayout({ isRightFolded: false });
 }
 
-/** Opens the analysis pane whenever one of its pages or a formula is requested. */
+/** Turns on the analysis whenever one of its pages or a formula is requested. */
 export function useRevealRequestedPage(): void {
-  const { store: session } = useSessionCommands();
+  const session = useSessionCommands();
   useEffect(
     () =>
-      session.subscribe((now, before) => {
+      session.store.subscribe((now, before) => {
         const requests = ["requestedPage", "explainedMetric"] as const;
-        if (requests.some((request) => now[request] !== null && now[request] !== before[request])) revealAnalysisPane();
+        if (!requests.some((request) => now[request] !== null && now[request] !== before[request])) return;
+        revealAnalysisPane();
+        if (now.metricsVisibility === "hidden" && now.redaction === null) session.setMetricsVisibility("shown");
       }),
     [session],
   );

@@ -3,7 +3,6 @@ import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { questionOf, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
@@ -16,11 +15,12 @@ import { uiStore } from "../ui-store/ui-store.ts";
 import { useRegisteredActions, useSession, useSessionCommands } from "../ui-store/use-session.ts";
 
 const kindOf = (design: Design, id: string) => kindOfNode(design, catalog, id);
+const canFail = (design: Design, id: string): boolean => (kindOf(design, id)?.role ?? "source") !== "source";
 
 /** Returns the one selected component, zone, or region, unless it's a client. */
 function selectedTarget({ design, selectedNodes }: SessionState): string | undefined {
   const [id = ""] = selectedNodes;
-  return selectedNodes.size === 1 && (kindOf(design, id)?.role ?? "source") !== "source" ? id : undefined;
+  return selectedNodes.size === 1 && canFail(design, id) ? id : undefined;
 }
 
 /** A component with one instance loses that instance, so that a standby can take over or be offered as a fix. */
@@ -34,16 +34,32 @@ export function outageOf({ design, report }: SessionState, target: string): Scen
   return { type: "down", target, ...(isSingle && { amount: 1 }) };
 }
 
+/** Returns the outages of the selected components, or else of the selected connections. */
+function selectedOutages(state: SessionState): readonly ScenarioEffect[] {
+  const { design, selectedNodes, selectedEdges } = state;
+  if (selectedNodes.size > 0)
+    return [...selectedNodes].filter((id) => canFail(design, id)).map((id) => outageOf(state, id));
+  const calls = [...selectedEdges].filter((id) => design.edges.get(id)?.drawnOnly !== true);
+  return calls.map((target) => ({ type: "partition", target }));
+}
+
 /** Fails the selection, or else the busiest single point of failure that the team runs, or else the bottleneck. */
-function defaultFailure(state: SessionState): WhatIfQuestion {
+function defaultOutages(state: SessionState): readonly ScenarioEffect[] {
+  const selected = selectedOutages(state);
+  if (selected.length > 0) return selected;
   const { design, report, nodeMetrics } = state;
   const isOwn = (id: string): boolean =>
     kindOf(design, id)?.isContainer === false && !["external", "source"].includes(kindOf(design, id)?.role ?? "");
   const target =
-    selectedTarget(state) ??
     maxBy(report?.outages.singlePoints.filter(isOwn) ?? [], (id) => nodeMetrics.get(id)?.arrivalsPerSecond ?? 0) ??
     [...(report?.breaksFirst ?? []), ...design.nodes.keys()].find(isOwn);
-  return { type: "failure", effects: target ? [{ ...outageOf(state, target), forMs: 10 * minuteMs }] : [] };
+  return target ? [outageOf(state, target)] : [];
+}
+
+/** Opens What if with these failures. Each lasts 10 minutes, except for a cache flush, which has no duration. */
+export function showFailure(session: Session, failures: readonly ScenarioEffect[], isPickingOutage = false): void {
+  const effects = failures.map((failure) => (failure.type === "cold" ? failure : { forMs: 10 * minuteMs, ...failure }));
+  showQuestion(session, { type: "failure", effects }, { isPickingOutage });
 }
 
 function requireTraffic({ redaction, design }: SessionState): string | null {
@@ -55,6 +71,10 @@ function requireTarget(state: SessionState): string | null {
   return requireTraffic(state) ?? (selectedTarget(state) ? null : "Select one component that serves requests.");
 }
 
+function requireOutage(state: SessionState): string | null {
+  return requireTraffic(state) ?? (selectedOutages(state).length > 0 ? null : "Select a component or connection.");
+}
+
 function action(id: string, name: string, run: () => void, disabledReason = requireTraffic): Action {
   return { id, name, run, disabledReason, group: "panes", shortcuts: [], keywords: ["what if", "question"] };
 }
@@ -63,7 +83,7 @@ function action(id: string, name: string, run: () => void, disabledReason = requ
 export function questionActions(session: Session): readonly Action[] {
   const { getState } = session.store;
   const ui = uiStore(session);
-  const fail = (): void => showQuestion(session, defaultFailure(getState()));
+  const fail = (): void => showFailure(session, defaultOutages(getState()));
   const swap = (): void => showQuestion(session, { type: "swap", target: selectedTarget(getState()) ?? "", to: "" });
   return [
     action("what-if-spike", "What if traffic spikes", () =>
@@ -80,11 +100,9 @@ export function questionActions(session: Session): readonly Action[] {
     action("what-if-combinations", "Find the weakest combination", () =>
       showQuestion(session, { type: "combinations" }),
     ),
-    action("what-if-it-fails", "What if it fails", fail, requireTarget),
+    action("what-if-it-fails", "What if it fails", fail, requireOutage),
     action("compare-with", "Compare with…", swap, requireTarget),
-    action("pane-what-if", "Show blast radius", () =>
-      showQuestion(session, defaultFailure(getState()), { isPickingOutage: true }),
-    ),
+    action("pane-what-if", "Show blast radius", () => showFailure(session, defaultOutages(getState()), true)),
     action(
       "plan-capacity",
       "Plan capacity",

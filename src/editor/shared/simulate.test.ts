@@ -3,9 +3,12 @@ import { withLayout } from "#src/io/with-layout.ts";
 import { followSession } from "#tests/support/editor/session.ts";
 import { seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { closeQuestion, showQuestion } from "../ui-store/open-question.ts";
 import { playbackCommands, simulationBlockerSlice } from "../ui-store/playback.ts";
 import { uiStore } from "../ui-store/ui-store.ts";
-import { recover, shownRun, simulate, simulateOutage } from "./simulate.ts";
+import { showFailure } from "./question-actions.ts";
+import { injectFailure, recover, shownRun, simulate } from "./simulate.ts";
+import { simulateQuestion } from "./simulate-question.ts";
 
 const design = withLayout(sketchFrom("users 100/s -> api -> postgres"));
 const [, api = "", db = ""] = design.nodes.keys();
@@ -25,7 +28,7 @@ function open() {
 describe("simulate", () => {
   test("fails a component after 10 s without changing the design or its analysis", () => {
     const { session, state, requestedEffects } = open();
-    simulateOutage(session, db);
+    simulate(session, [{ type: "down", target: db }]);
     expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000 }]);
     expect(state().design).toBe(design);
     expect(state().whatIfEffects).toEqual([]);
@@ -57,7 +60,7 @@ describe("simulate", () => {
     const { session, simulator, playUntil } = open();
     simulate(session);
     playUntil(20);
-    simulateOutage(session, api);
+    injectFailure(session, { type: "down", target: api });
     expect(simulator.commands).toEqual([
       { type: "inject", failure: { type: "down", target: api } },
       { type: "resume" },
@@ -67,12 +70,26 @@ describe("simulate", () => {
 
   test("runs again to recover at an earlier playhead", () => {
     const { session, simulator, playback, playUntil, requestedEffects } = open();
-    simulateOutage(session, db);
+    simulate(session, [{ type: "down", target: db }]);
     playUntil(55);
     playback.seek(40_000);
     recover(session, null);
     expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000, forMs: 30_000 }]);
     expect(simulator.requests[1]).toMatchObject({ seconds: 70, skipSeconds: 40 });
+  });
+
+  test("plays the open question, or else the current load", async () => {
+    const { session, simulator, requestedEffects } = open();
+    showFailure(session, [{ type: "down", target: db }]);
+    await simulateQuestion(session);
+    expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000, forMs: 600_000 }]);
+    showQuestion(session, { type: "swap", target: db, to: "DynamoDB" });
+    await simulateQuestion(session);
+    expect(simulator.requests[1]?.design.nodes.get(db)?.product).toMatch(/DynamoDB/i);
+    closeQuestion(session);
+    session.setLoad(2);
+    await simulateQuestion(session);
+    expect(simulator.requests[2]).toMatchObject({ effects: [], load: 2 });
   });
 
   test("explains why a view can't simulate", () => {

@@ -6,12 +6,12 @@ import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/pla
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Session } from "../session/session.ts";
-import { isInProgress, type SimulationConfig, type SimulationRun } from "../session/simulation-controller.ts";
+import { type SimulationConfig, type SimulationRun } from "../session/simulation-controller.ts";
 import type { InjectedFailure, SimulationCommand, SimulationSpeed } from "../session/simulation-ports.ts";
 import { findRun, playbackCommands, playbackSlice, simulationBlockerSlice } from "../ui-store/playback.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";
 import { useSession } from "../ui-store/use-session.ts";
-import { requestTraffic } from "./journeys/journey-actions.ts";
+import { findClient, requestTraffic } from "./journeys/journey-actions.ts";
 
 export interface SimulateOptions {
   /** A copy of the design with a fix applied. It runs in place of the design, which doesn't change. */
@@ -39,7 +39,7 @@ export function simulate(
     return;
   }
   if (!hasTraffic(design)) {
-    requestTraffic(session);
+    afterFirstRate(session, () => simulate(session, effects, { speed }));
     return;
   }
   const failoverMs = longestFailoverMs(labels.fixedDesign ?? design, catalog, effects);
@@ -47,15 +47,17 @@ export function simulate(
   play(session, { ...labels, ...schedule, recoveryMs, load, speed });
 }
 
-/** Fails a whole component: now if a simulation is running, or else after 10 healthy seconds of a new one. */
-export function simulateOutage(session: Session, nodeId: string): void {
-  simulateFailure(session, { type: "down", target: nodeId });
-}
-
-/** Injects the failure into the running simulation, or starts a simulation of it. */
-export function simulateFailure(session: Session, failure: InjectedFailure): void {
-  if (isInProgress(shownRun(session))) injectFailure(session, failure);
-  else simulate(session, [failure]);
+/** Asks for a rate, and calls `start` once it's analyzed. Leaving the client without a rate cancels the request. */
+function afterFirstRate(session: Session, start: () => void): void {
+  requestTraffic(session);
+  const stop = session.store.subscribe(({ design, selectedNodes, report, reportRevision, modelRevision }, before) => {
+    if (!hasTraffic(design)) {
+      if (selectedNodes !== before.selectedNodes && !selectedNodes.has(findClient(design) ?? "")) stop();
+    } else if (report !== before.report && reportRevision === modelRevision) {
+      stop();
+      if (shownRun(session) === null) start();
+    }
+  });
 }
 
 /** Plays a saved scenario, in which an effect without a start time begins with the run. */

@@ -1,6 +1,5 @@
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from "react";
-import { formatMultiple } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -15,12 +14,11 @@ import styles from "./shell.module.css";
 export function Dock({ children }: { readonly children: ReactNode }) {
   const session = useSessionCommands();
   const hasLoadSlider = useSession(shouldShowMetrics);
-  const load = useSession((state) => state.load);
   const [isExpanded, setExpanded] = useState(false);
   const dock = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   useDockStates(dock);
-  const label = hasLoadSlider ? `Load ${formatMultiple(load)}` : "Quick add";
+  const label = hasLoadSlider ? "Load" : "Quick add";
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape collapses the dock from any control inside it.
     <div

@@ -1,28 +1,29 @@
 import { Ellipsis } from "lucide-react";
 import type { ReactElement } from "react";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { smallTouchScreenQuery, wideToolbarQuery } from "#src/editor/shared/pane-layout.ts";
 import { chooseTheme, useThemeChoice } from "#src/editor/shared/theme-choice.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
+import { useAnalyzeActionId } from "./analyze-action.ts";
 import { useMenuActions } from "./diagram-actions.ts";
 
 const designActionIds = ["pane-journeys", "versions", "back-to-editing", "open-file", "save-backup", "home", "-"];
 const toolActionIds = [
-  "watch-simulation",
   "practise-failures",
   "set-goal",
   "on-call",
   "-",
   "toggle-parts",
-  "fit",
-  "arrange",
+  "show-all-numbers",
   "logos",
   "wheel",
   "single-letter-keys",
   "-",
 ];
+const drawingActionIds = ["tool-eraser", "tool-line", "tool-actor", "add-picture", "-", "keep-tool"];
 const helpActionIds = ["-", "manual", "guide", "help"];
 
 const themes = [
@@ -31,18 +32,17 @@ const themes = [
   ["dark", "Dark"],
 ] as const;
 
-interface MainMenuProps {
-  readonly shareEntries: ReactElement;
-}
-
 /** The menu of commands that aren't used often enough for the top bar. */
-export function MainMenu(props: MainMenuProps) {
-  const trigger = <IconButton label="Menu" icon={<Ellipsis size={16} />} />;
-  return <Menu align="end" trigger={trigger} items={<MainEntries {...props} />} />;
+export function MainMenu(): ReactElement {
+  const trigger = <IconButton label="Menu" data-opens-versions icon={<Ellipsis size={16} />} />;
+  return <Menu align="end" trigger={trigger} items={<MainEntries />} />;
 }
 
-function MainEntries({ shareEntries }: MainMenuProps) {
+function MainEntries(): ReactElement {
   const isNarrow = useMedia("(max-width: 699px)");
+  const hasZoomBar = !useMedia(`(max-width: 560px), ${smallTouchScreenQuery}`);
+  const isWide = useMedia(wideToolbarQuery);
+  const analyzeId = useAnalyzeActionId();
   const actions = useMenuActions();
   const state = useSession((current) => current);
   const theme = useThemeChoice();
@@ -52,19 +52,23 @@ function MainEntries({ shareEntries }: MainMenuProps) {
     label: "Theme",
     items: themes.map(([id, label]) => ({ id, label, checked: id === theme, onSelect: () => chooseTheme(id) })),
   };
-  /** The top bar controls that move into the menu on phones. */
-  const overflowEntries: readonly MenuEntry[] = [
-    ...actionEntries(["search", "figures", "present", "toggle-pane"], actions, state),
-    { kind: "submenu", id: "share", label: "Share", items: shareEntries },
-    { kind: "separator", id: "after-share" },
-  ];
+  const entriesOf = (ids: readonly string[]): readonly MenuEntry[] => actionEntries(ids, actions, state);
+  const moreTools: MenuEntry = {
+    kind: "submenu",
+    id: "tools",
+    label: "More tools",
+    items: <MenuEntries entries={entriesOf(drawingActionIds)} />,
+  };
   return (
     <MenuEntries
       entries={[
-        ...(isNarrow ? overflowEntries : []),
-        ...actionEntries([...designActionIds, ...toolActionIds], actions, state),
+        // Controls that don't fit on a small screen move here.
+        ...entriesOf(isNarrow ? ["search", analyzeId, "share-best"] : []),
+        ...entriesOf(hasZoomBar ? [] : ["fit", "arrange", "-"]),
+        ...(isWide ? [moreTools] : []),
+        ...entriesOf([...designActionIds, ...toolActionIds]),
         themeGroup,
-        ...actionEntries(helpActionIds, actions, state),
+        ...entriesOf(helpActionIds),
       ]}
     />
   );

@@ -1,7 +1,6 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import type { SaveState } from "#src/editor/session/session.ts";
-import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
-import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./top-bar.module.css";
 
@@ -33,41 +32,25 @@ function formatSaveState(saveState: SaveState): string {
 }
 
 /**
- * Shows "Saved locally" only if storage matches the design on screen. Clicking it opens version history. Screen readers
+ * Shows "Saved locally" only if storage matches the design on screen. Screen readers
  * announce only save problems, because every edit is saved and Ctrl+S shows its own toast.
  */
 export function SaveIndicator() {
   const saveState = useSession((state) => state.saveState);
+  const isFollowing = saveState.state === "read-only" && saveState.isFollowing === true;
   const hasProblem = saveState.state === "failed" || saveState.state === "read-only";
   return (
     <>
-      <SaveStatus saveState={saveState} />
+      <span
+        className={styles["saved"]}
+        data-state={isFollowing ? "following" : saveState.state}
+        title={saveState.state === "saved" ? formatSaveTime(saveState.atMs) : undefined}
+      >
+        {formatSaveState(saveState)}
+      </span>
       <VisuallyHidden>
         <span role="status">{hasProblem ? formatSaveState(saveState) : ""}</span>
       </VisuallyHidden>
     </>
-  );
-}
-
-function SaveStatus({ saveState }: { readonly saveState: SaveState }) {
-  const versions = useAction("versions");
-  const isFollowing = saveState.state === "read-only" && saveState.isFollowing === true;
-  const label = (
-    <span className={styles["saved"]} data-state={isFollowing ? "following" : saveState.state}>
-      {formatSaveState(saveState)}
-    </span>
-  );
-  if (versions === null) return label;
-  const { name, shortcuts, run } = versions.action;
-  return (
-    <Tooltip
-      content={saveState.state === "saved" ? `${formatSaveTime(saveState.atMs)}. ${name}` : name}
-      shortcut={shortcuts[0]}
-    >
-      <button type="button" className={styles["savedButton"]} data-opens-versions onClick={run}>
-        {label}
-        <VisuallyHidden>. {name}</VisuallyHidden>
-      </button>
-    </Tooltip>
   );
 }

@@ -8,6 +8,7 @@ import { paneToggleAction } from "#src/editor/shared/pane-layout.ts";
 import { showDesignSettings, showSettings } from "#src/editor/shared/show-settings.ts";
 import { chooseTheme, themeCommands } from "#src/editor/shared/theme-choice.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { analyzeAction } from "./analyze-action.ts";
 
 export type ShellDialog = "search" | "find" | "help";
 
@@ -53,6 +54,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "help",
         run: () => void window.open("#/manual", "_blank", "noreferrer"),
       },
+      analyzeAction(session, isPaneShown, showPane),
       ...(showPane === null ? [] : [paneToggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane)]),
       {
         id: "pane-journeys",

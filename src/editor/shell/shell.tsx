@@ -1,13 +1,5 @@
 import { X } from "lucide-react";
-import {
-  type ReactElement,
-  type ReactNode,
-  type RefCallback,
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useState,
-} from "react";
+import { type ReactNode, type RefCallback, useCallback, useEffect, useLayoutEffect, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -26,9 +18,10 @@ import {
   useRevealRequestedPage,
 } from "#src/editor/shared/pane-layout.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { settingsRequestSlice, useInspectorVisibility } from "#src/editor/shared/show-settings.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -68,14 +61,12 @@ interface ShellProps {
   readonly notices?: ReactNode;
   /** The collaborators shown in the top bar. */
   readonly people: ReactNode;
-  readonly shareEntries: ReactElement;
   readonly onHome: () => void;
 }
 
 /** Lays out the editor's top bar, panes, and dialogs, and handles shortcuts. The caller supplies the content. */
 export function Shell(props: ShellProps) {
-  const { palette, tools, touchBar, canvas, quickAdd, loadSlider, pane, paneName, notices, shareEntries, onHome } =
-    props;
+  const { palette, tools, touchBar, canvas, quickAdd, loadSlider, pane, paneName, notices, onHome } = props;
   const session = useSessionCommands();
   const layout = usePaneLayout();
   const isTouchScreen = useMedia("(pointer: coarse)");
@@ -97,6 +88,8 @@ export function Shell(props: ShellProps) {
   useShortcuts();
   const close = () => setDialog(null);
   useRevealRequestedPage();
+  useInspectorVisibility();
+  useClosePaneWithInspector();
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute("data-editor", true);
     return () => document.documentElement.removeAttribute("data-editor");
@@ -112,7 +105,6 @@ export function Shell(props: ShellProps) {
           </ErrorBoundary>
         }
         people={props.people}
-        shareEntries={shareEntries}
       />
       {props.bar}
       <div className={styles["body"]}>
@@ -201,8 +193,8 @@ function useRetryOnChange(): (retry: () => void) => () => void {
 }
 
 /**
- * Opens the analysis pane if the design has traffic or gets its first rate, unless the user closed the pane in this
- * design. Whenever the pane opens or closes, the diagram is fitted to the remaining area.
+ * Opens the analysis pane for the first rate, and for a design with traffic unless the user closed the pane in it.
+ * Whenever the pane opens or closes, the diagram is fitted to the remaining area.
  */
 function useAutoOpenPane(isEnabled: boolean): void {
   const session = useSessionCommands();
@@ -221,13 +213,25 @@ function useAutoOpenPane(isEnabled: boolean): void {
     });
     const stopWatchingTraffic = store.subscribe((now, before) => {
       const isFirstRate = now.design !== before.design && !hasTraffic(before.design) && shouldShowMetrics(now);
-      if (isFirstRate && canOpen(now)) changePaneLayout({ isRightFolded: false });
+      if (isFirstRate && matchMedia(sideBySideQuery).matches) changePaneLayout({ isRightFolded: false });
     });
     return () => {
       stopWatchingPane();
       stopWatchingTraffic();
     };
   }, [session, isEnabled]);
+}
+
+/** With the analysis off, the pane opens only for settings, so it closes with them. */
+function useClosePaneWithInspector(): void {
+  const isOffAndDeselected = useSession(
+    ({ metricsVisibility, redaction, selectedNodes, selectedEdges }) =>
+      metricsVisibility === "hidden" && redaction === null && selectedNodes.size + selectedEdges.size === 0,
+  );
+  const hasRequest = useUi(settingsRequestSlice, (request) => request !== null);
+  useLayoutEffect(() => {
+    if (isOffAndDeselected && !hasRequest) changePaneLayout({ isRightFolded: true });
+  }, [isOffAndDeselected, hasRequest]);
 }
 
 function canOpen({ designId }: SessionState): boolean {

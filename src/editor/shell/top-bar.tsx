@@ -1,5 +1,5 @@
-import { ChevronDown, PanelRight, Presentation, Redo2, Undo2 } from "lucide-react";
-import type { ReactElement, ReactNode } from "react";
+import { Eye, Gauge, Redo2, Undo2 } from "lucide-react";
+import type { ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -8,10 +8,10 @@ import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/e
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { Menu } from "#src/editor/widgets/menu.tsx";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { useAnalyzeActionId } from "./analyze-action.ts";
 import { MainMenu } from "./main-menu.tsx";
 import { SaveIndicator } from "./save-indicator.tsx";
 import styles from "./top-bar.module.css";
@@ -21,10 +21,11 @@ interface TopBarProps {
   readonly onSearch: () => void;
   readonly tools: ReactNode;
   readonly people: ReactNode;
-  readonly shareEntries: ReactElement;
 }
 
-export function TopBar({ onHome, onSearch, tools, people, shareEntries }: TopBarProps) {
+export function TopBar({ onHome, onSearch, tools, people }: TopBarProps): ReactNode {
+  const share = useAction("share-best");
+  const analyzeId = useAnalyzeActionId();
   return (
     <header className={styles["bar"]}>
       <button type="button" className={styles["home"]} onClick={onHome} aria-label="All designs">
@@ -38,97 +39,35 @@ export function TopBar({ onHome, onSearch, tools, people, shareEntries }: TopBar
       <div className={styles["tools"]}>{tools}</div>
       <div className={styles["people"]}>{people}</div>
       <CommandPaletteButton className={styles["search"]} onClick={onSearch} />
-      <MetricsToggle />
-      <PresentButton />
-      <AnalysisButton />
-      <ShareButtons entries={shareEntries} />
-      <MainMenu shareEntries={shareEntries} />
+      <ActionToggle id="reveal" label="Reveal metrics" icon={<Eye />} />
+      <ActionToggle id={analyzeId} label="Analyze" icon={<Gauge />} />
+      <Button className={styles["share"]} variant="primary" onClick={share?.action.run}>
+        Share
+      </Button>
+      <MainMenu />
     </header>
   );
 }
 
-/** A split button that opens the share dialog or a menu of direct exports. */
-function ShareButtons({ entries }: { readonly entries: ReactElement }) {
-  const share = useAction("share-best");
-  return (
-    <span className={styles["share"]}>
-      {share !== null && (
-        <Button variant="primary" onClick={share.action.run}>
-          Share
-        </Button>
-      )}
-      <Menu
-        align="end"
-        trigger={<Button variant="primary" aria-label="Export" icon={<ChevronDown size={14} />} />}
-        items={entries}
-      />
-    </span>
-  );
+interface ActionToggleProps {
+  readonly id: string;
+  readonly label: string;
+  readonly icon: ReactNode;
 }
 
-function PresentButton() {
-  const found = useAction("present");
-  if (found === null) return null;
-  const { action, disabledReason } = found;
+/** Renders nothing unless the action is registered. */
+function ActionToggle({ id, label, icon }: ActionToggleProps): ReactNode {
+  const action = useAction(id)?.action;
+  const isOn = useSession(() => action?.isOn?.() ?? false);
+  if (action === undefined) return null;
+  const [shortcut] = action.shortcuts;
   return (
-    <Button
-      className={styles["present"]}
-      icon={<Presentation />}
-      aria-label="Present"
-      aria-disabled={disabledReason !== null}
-      aria-keyshortcuts="Alt+Z"
-      onClick={() => disabledReason === null && action.run()}
-    >
-      <span>Present</span>
-    </Button>
-  );
-}
-
-function AnalysisButton() {
-  const toggle = useToggleAction("toggle-pane");
-  if (toggle === null) return null;
-  return (
-    <Button
-      className={styles["analysis"]}
-      icon={<PanelRight />}
-      aria-label="Analysis"
-      pressed={toggle.isOn}
-      onClick={toggle.run}
-    >
-      <span>Analysis</span>
-    </Button>
-  );
-}
-
-/** Shows or hides the metrics on the canvas. */
-function MetricsToggle() {
-  const defaultToggle = useToggleAction("figures");
-  // Interviews replace the default toggle with their own.
-  const interviewToggle = useToggleAction("reveal");
-  const toggle = interviewToggle ?? defaultToggle;
-  if (toggle === null) return null;
-  const { name, isOn, run, shortcuts } = toggle;
-  return (
-    <Tooltip content={name} shortcut={shortcuts[0]}>
-      <Button
-        role="switch"
-        className={styles["metrics"]}
-        aria-checked={isOn}
-        aria-keyshortcuts={shortcuts[0]}
-        onClick={run}
-      >
-        {interviewToggle === null ? "Metrics" : name}
-        <span className={styles["switch"]} aria-hidden="true" />
+    <Tooltip content={label} shortcut={shortcut}>
+      <Button className={styles["toggle"]} icon={icon} pressed={isOn} aria-keyshortcuts={shortcut} onClick={action.run}>
+        {label}
       </Button>
     </Tooltip>
   );
-}
-
-/** Returns a toggle action with its current state, or null if it isn't registered. */
-function useToggleAction(id: string) {
-  const found = useAction(id);
-  const isOn = useSession(() => found?.action.isOn?.() ?? false);
-  return found === null ? null : { ...found.action, isOn };
 }
 
 function UndoRedoButtons() {

@@ -3,8 +3,12 @@ import { isActiveAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { isInProgress } from "#src/editor/session/simulation-controller.ts";
 import type { InjectedFailure } from "#src/editor/session/simulation-ports.ts";
-import { injectFailure, recover, shownRun, simulate, simulateFailure } from "#src/editor/shared/simulate.ts";
+import { showFailure } from "#src/editor/shared/question-actions.ts";
+import { injectFailure, recover, shownRun, simulate } from "#src/editor/shared/simulate.ts";
+import { simulateQuestion } from "#src/editor/shared/simulate-question.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackCommands, simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { appliesTo, buildEffect, type EffectChoice, spreadZonesOf } from "./scenarios/effect-choices.ts";
@@ -33,7 +37,7 @@ const injectionCommands: readonly FailureCommand[] = [
 const injectionMs = 10_000;
 
 /** Returns the ID of the selected component or connection, or null unless exactly one is selected. */
-export function selectedTarget({ selectedNodes, selectedEdges, design }: SessionState): string | null {
+function selectedTarget({ selectedNodes, selectedEdges, design }: SessionState): string | null {
   if (selectedNodes.size + selectedEdges.size !== 1) return null;
   const [id = ""] = [...selectedNodes, ...selectedEdges];
   return design.nodes.has(id) || design.edges.has(id) ? id : null;
@@ -66,7 +70,7 @@ function failureAction(
     name,
     shortcuts,
     group: "tools",
-    keywords: ["what if", "simulation", "failure", "chaos", "inject"],
+    keywords: ["what if", "simulation", "failure", "chaos", "inject failure"],
     // Delay the shortcut, so that typing a name that starts with its letter doesn't start a simulation.
     isIrreversible: true,
     disabledReason(state) {
@@ -84,14 +88,19 @@ function unavailableReason(session: Session, { redaction }: SessionState): strin
   return redaction === null ? uiStore(session).get(simulationBlockerSlice) : metricsHiddenMessage;
 }
 
-/** Starts the failure, or ends it if the simulation already shows it. */
+/** Opens the failure in What if and plays it. During a simulation, starts or ends it at the playhead. */
 function toggleFailure(session: Session, failure: InjectedFailure): void {
   const { atMs } = playbackCommands(session).getState();
   const isActive = shownRun(session)?.effects.some(
     (effect) => effect.type === failure.type && effect.target === failure.target && isActiveAt(effect, atMs),
   );
   if (isActive === true) recover(session, failure.target ?? null);
-  else simulateFailure(session, failure);
+  else if (isInProgress(shownRun(session))) injectFailure(session, failure);
+  else {
+    // A presentation hides the pane.
+    if (uiStore(session).get(presentationSlice) === null) showFailure(session, [failure]);
+    simulate(session, [failure]);
+  }
 }
 
 export function simulationActions(session: Session): readonly Action[] {
@@ -106,7 +115,7 @@ export function simulationActions(session: Session): readonly Action[] {
       id: "watch-simulation",
       name: "Simulate",
       keywords: ["simulation", "play", "watch", "animate", "live"],
-      run: () => simulate(session),
+      run: () => void simulateQuestion(session),
     },
     {
       ...common,

@@ -7,8 +7,8 @@ import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 
 export const movesPerGesture = 90;
 
-/** The load slider's label once the design is analyzed. */
-export const metricsText = /^(?:Saturates at|full at|breaks at|max|limit) \d|^Handles|^Carries/;
+/** The lead sentence once the design is analyzed. */
+export const metricsText = /^Handles| overloaded\.$/;
 
 interface Gesture {
   readonly name: string;
@@ -37,7 +37,7 @@ export const gestures: readonly Gesture[] = [
 
 export async function openLarge(page: Page, url: string, size: number): Promise<void> {
   await page.goto(url);
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await page.evaluate(dropFile, JSON.stringify({ format: "plimsoll", version: 1, name: "Large", ...gridOf(size) }));
   await expect(page.locator(".react-flow__node").first()).toBeVisible({ timeout: 60_000 });
   // Waits for the metrics on every node, as in normal use.

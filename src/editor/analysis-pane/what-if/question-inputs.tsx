@@ -57,7 +57,9 @@ export function QuestionInputs({ design, value: question, onChange }: InputProps
     );
   }
   const [effect, second] = question.effects;
-  const isInline = ["traffic", "down", "slow"].includes(effect?.type ?? "") || design.edges.has(effect?.target ?? "");
+  const isInline =
+    ["traffic", "down", "slow", "errors", "cold"].includes(effect?.type ?? "") ||
+    design.edges.has(effect?.target ?? "");
   if (effect === undefined || second !== undefined || !isInline) return <p>{questionTitle(design, question)}</p>;
   const props: InputProps<ScenarioEffect> = {
     design,
@@ -82,13 +84,13 @@ export function QuestionInputs({ design, value: question, onChange }: InputProps
       ) : (
         <FailureInputs {...props} />
       )}
-      <DurationInputs {...props} />
+      {effect.type === "cold" ? null : <DurationInputs {...props} />}
     </>
   );
 }
 
 function InlineNumber(props: ComponentProps<typeof CompactNumberField>): ReactNode {
-  const chars = Math.max(2, `${props.value ?? ""}`.length) + (props.unit !== "×" ? 0 : 1.5);
+  const chars = Math.max(2, `${props.value ?? ""}`.length) + (props.unit === undefined || props.isUnitHidden ? 0 : 2);
   return (
     <div className={styles["number"]} style={{ width: `calc(${chars}ch + 16px)` }}>
       <CompactNumberField {...props} />
@@ -141,11 +143,12 @@ function DurationInputs({ value: effect, onChange }: InputProps<ScenarioEffect>)
 function FailureInputs({ design, value: effect, onChange }: InputProps<ScenarioEffect>): ReactNode {
   const session = useSessionCommands();
   const isPicking = useUi(openQuestionSlice, (open) => open?.isPickingOutage === true);
-  const { amount, ...rest } = effect;
+  const { amount, forMs = 10 * minuteMs, ...rest } = effect;
   const { type, target = "" } = effect;
   const isEdge = design.edges.has(target);
   const kind = kindOfNode(design, catalog, ownerId(target));
-  const mode = type === "slow" ? "slow" : amount === undefined ? "down" : "instances";
+  const mode = type === "down" && amount !== undefined ? "instances" : type;
+  const isCache = kind?.hitRatio(design.nodes.get(target)?.settings ?? {}) != null;
   const isSlow = mode === "slow";
   return (
     <>
@@ -166,13 +169,32 @@ function FailureInputs({ design, value: effect, onChange }: InputProps<ScenarioE
             { value: "down", label: "is down" },
             { value: "instances", label: "loses", disabled: kind?.isContainer !== false },
             { value: "slow", label: "slows down", disabled: kind === undefined },
+            { value: "errors", label: "fails", disabled: kind?.isContainer !== false },
+            { value: "cold", label: "is flushed", disabled: !isCache },
           ]}
           onChange={(next) =>
-            onChange({ ...rest, type: next === "slow" ? next : "down", ...(next === "instances" && { amount: 1 }) })
+            onChange(
+              next === "instances"
+                ? { ...rest, forMs, type: "down", amount: 1 }
+                : { ...rest, ...(next !== "cold" && { forMs }), type: next },
+            )
           }
         />
       )}
-      {mode === "down" ? null : (
+      {mode === "errors" ? (
+        <div className={styles["phrase"]}>
+          <InlineNumber
+            label="Error rate"
+            unit="%"
+            min={0}
+            max={100}
+            value={roundToDigits(100 * (amount ?? defaultEffectAmounts.errors), 6)}
+            onCommit={(percent) => onChange({ ...effect, amount: percent / 100 })}
+          />
+          of requests
+        </div>
+      ) : null}
+      {!isSlow && mode !== "instances" ? null : (
         <div className={styles["phrase"]}>
           <InlineNumber
             {...(isSlow ? { label: "Slowdown factor", unit: "×" } : { label: "Failed instances", integer: true })}

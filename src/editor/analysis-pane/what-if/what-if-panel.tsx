@@ -1,17 +1,14 @@
-import { Play, Trash2, X } from "lucide-react";
+import { Trash2, X } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { addScenario, removeScenario, updateScenario } from "#src/core/design/commands/scenario-commands.ts";
-import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
-import { nextId, parseZoneId } from "#src/core/design/ids.ts";
-import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import type { Scenario } from "#src/core/design/document.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { formatMultiple } from "#src/core/util/format.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
-import { questionOf, questionTitle, savedQuestionTitle, scenarioOf } from "#src/core/what-if/saved-questions.ts";
+import { questionOf, questionTitle, scenarioOf } from "#src/core/what-if/saved-questions.ts";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
-import { simulate, simulateScenario } from "#src/editor/shared/simulate.ts";
+import { effectsOf, findBlocker } from "#src/editor/shared/simulate-question.ts";
 import {
   closeQuestion,
   focusQuestion,
@@ -37,20 +34,6 @@ import styles from "./what-if.module.css";
 const LazyGrowthView = lazyComponent<{ readonly multiple: number }>(
   async () => (await import("./growth-view.tsx")).GrowthView,
 );
-
-const effectsOf = (question: WhatIfQuestion): readonly ScenarioEffect[] =>
-  "effects" in question ? question.effects : [];
-
-/** Returns why the question has no answer, or null if it has one. */
-function findBlocker(design: Design, question: WhatIfQuestion): string | null {
-  if (!hasTraffic(design)) return "Set a request rate to get an answer.";
-  if (question.type === "swap" && question.to === "") return "There's no other product or machine to compare with.";
-  const exists = (id: string): boolean => design.nodes.has(ownerId(id)) || design.edges.has(id) || !!parseZoneId(id);
-  const targets = question.type === "swap" ? [question] : effectsOf(question);
-  return targets.every(({ target }) => !target || exists(target))
-    ? null
-    : "That component was deleted. Choose another.";
-}
 
 /** The sheet that shows one question and its answer in place of the tab's content. */
 export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNode {
@@ -110,15 +93,6 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
     else close();
   }
 
-  function play(): void {
-    const answer = session.store.getState().answer.result?.value;
-    // In a simulation, an effect without a duration never ends.
-    const applies = sameJson(answer?.question, question) && effects.every(({ forMs }) => forMs !== undefined);
-    const recoveryMs = applies ? (answer?.impact?.recoveryMs ?? 0) : 0;
-    if (isStored && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, recoveryMs);
-    else simulate(session, effects, { recoveryMs, ...(isStored && { title: savedQuestionTitle(design, saved) }) });
-  }
-
   return (
     <section className={styles["sheet"]} aria-label="What if" onKeyDown={onKeyDown}>
       <header>
@@ -129,7 +103,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
           <FieldScope value={`question ${open.savedId ?? question.type}`}>
             <QuestionInputs design={design} value={question} onChange={change} />
           </FieldScope>
-          {load === 1 || question.type === "growth" ? null : <p>at {formatMultiple(load)} peak load</p>}
+          {load === 1 || question.type === "growth" ? null : <p>at the previewed load</p>}
         </div>
         {isReadOnly || isStored || !canSave ? null : (
           <Button size="small" onClick={() => save(saved)}>
@@ -202,13 +176,6 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
               <OutageDetails design={design} effect={effect} />
             </RiskDisclosure>
           ) : null}
-          {effect === undefined ? null : (
-            <p>
-              <Button size="small" icon={<Play />} onClick={play}>
-                Play on the canvas
-              </Button>
-            </p>
-          )}
         </>
       )}
     </section>

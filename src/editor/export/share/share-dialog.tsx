@@ -1,12 +1,13 @@
-import { File, FileText, Image, Link, type LucideIcon, Workflow } from "lucide-react";
+import { File, FileText, Image, Link, type LucideIcon, Presentation, Workflow } from "lucide-react";
 import { Tabs } from "radix-ui";
-import { type ComponentType, useEffect, useState } from "react";
+import { type ComponentType, type ReactNode, useEffect, useState } from "react";
 import { capitalize } from "#src/core/util/format.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
@@ -103,7 +104,7 @@ export function ShareDialog({ initialTab, extraTabs }: ShareDialogProps) {
   const defaultTab = isSequenceOpen ? "picture" : isLocalhost && readTeamUrl() === "" ? "report" : "link";
   const selectedTab = initialTab === "best" ? defaultTab : initialTab;
   return (
-    <Dialog open onClose={() => showShareDialog(session, null)} title="Share" width="full">
+    <Dialog open onClose={() => showShareDialog(session, null)} title="Share" width="full" actions={<PresentButton />}>
       <Tabs.Root className={styles["ways"]} orientation="vertical" defaultValue={selectedTab}>
         <Tabs.List className={styles["list"]} aria-label="Sharing options">
           {tabs.map(({ id, title, description, Icon }) => (
@@ -126,5 +127,24 @@ export function ShareDialog({ initialTab, extraTabs }: ShareDialogProps) {
         ))}
       </Tabs.Root>
     </Dialog>
+  );
+}
+
+function PresentButton(): ReactNode {
+  const session = useSessionCommands();
+  const present = useAction("present");
+  function start(): void {
+    showShareDialog(session, null);
+    present?.action.run();
+  }
+  return (
+    <Button
+      icon={<Presentation />}
+      disabled={present?.disabledReason !== null}
+      aria-keyshortcuts="Alt+Z"
+      onClick={start}
+    >
+      Present
+    </Button>
   );
 }

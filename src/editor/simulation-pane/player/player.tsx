@@ -20,7 +20,6 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { formatFailures } from "../format-failures.ts";
 import { describeLatestFailures } from "./describe-latest-failures.ts";
 import { type FailurePeriod, failurePeriods } from "./failure-periods.ts";
-import { InjectFailureButton } from "./inject-failure-button.tsx";
 import { LiveCharts } from "./live-charts.tsx";
 import styles from "./player.module.css";
 import { RunSummary } from "./run-summary.tsx";
@@ -45,7 +44,6 @@ export function Player({ onClose }: { readonly onClose: () => void }) {
         <Timeline periods={periods} totalMs={totalMs} />
         <SpeedControl />
         <div className={styles["actions"]}>
-          <InjectFailureButton />
           <RecoverButton periods={periods} />
           <Button icon={<X />} aria-keyshortcuts="Escape" title="Stop (Esc)" onClick={onClose}>
             <span className={styles["optional"]}>Stop</span>
@@ -202,7 +200,7 @@ function PlayerMenuEntries() {
 
   function findSaveBlocker(): string | undefined {
     if (isReadOnly) return "This design is read-only.";
-    if (effects.length === 0) return "Inject a failure first.";
+    if (effects.length === 0) return "This simulation has no failures.";
     return effects.some(({ target = "" }) => isDerivedId(target)) ? "A scenario can't fail only replicas." : undefined;
   }
 

@@ -1,0 +1,33 @@
+import { journeyHasTraffic, journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import type { Command, Design, Journey } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+
+/** Makes a multiple of the peak load the new peak load. A guessed read and write mix stays a guess. */
+export const keepLoad: Command<{ readonly load: number }> = (design, { load }) => {
+  if (load === 1) return succeed(design);
+  const { dailyActiveUsers, recordsPerDay } = design.requirements;
+  // The preview's storage grows with the load, and the capacity estimate must agree with the new rates.
+  const requirements = {
+    ...design.requirements,
+    ...(dailyActiveUsers && { dailyActiveUsers: Math.ceil(roundToDigits(dailyActiveUsers * load, 10)) }),
+    ...(recordsPerDay && { recordsPerDay: roundToDigits(recordsPerDay * load, 10) }),
+  };
+  const journeys = mapRecords(design.journeys, (journey) => atLoad(design, journey, load));
+  return succeed({ ...design, requirements, journeys });
+};
+
+function atLoad(design: Design, journey: Journey, load: number): Journey {
+  if (!journeyHasTraffic(design, journey)) return journey;
+  if (journey.users !== undefined)
+    return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
+  const scale = (rate: number): number => roundToDigits(rate * load, 12);
+  const range = journey.ranges?.ratePerSecond;
+  return {
+    ...journey,
+    ratePerSecond: scale(journeyRatePerSecond(design, journey)),
+    ...(range && { ranges: { ratePerSecond: [scale(range[0]), scale(range[1])] } }),
+  };
+}

@@ -1,0 +1,138 @@
+import { type ReactNode, useEffect, useRef } from "react";
+import { totalUserCount } from "#src/core/compile/journey-rates.ts";
+import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
+import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { formatNumber } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import {
+  previewLoad,
+  scalingPlanSlice,
+  scalingPreviewSlice,
+  scalingRequestSlice,
+} from "#src/editor/ui-store/scaling-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/fields/field-store.ts";
+import { Slider } from "#src/editor/widgets/fields/slider.tsx";
+import {
+  nextLogValue,
+  positionOf,
+  roundToTwoDigits,
+  type SliderRange,
+} from "#src/editor/widgets/fields/slider-scale.ts";
+import styles from "./load-control.module.css";
+
+/** In multiples of the peak load. */
+const defaultRange: SliderRange = { min: 0.1, max: 100, scale: "log" };
+
+/** Prefers the design's rate, because the analysis lags behind an edit. Only the analysis knows the rate of users. */
+function selectPeakRate({ headline, design, whatIfEffects }: SessionState): number {
+  const needsAnalysis = totalUserCount(design) > 0 || whatIfEffects.length > 0;
+  // Floating-point differences between loads would cause a second render per slider step.
+  return roundToDigits(needsAnalysis && headline !== null ? peakRateOf(headline) : totalPeakRate(design), 12);
+}
+
+/** Previews the design at another total request rate, or the steps of an open scaling plan. */
+export function LoadControl(): ReactNode {
+  const session = useSessionCommands();
+  const control = useRef<HTMLDivElement>(null);
+  const keep = useAction("keep-load");
+  const peakRate = useSession(selectPeakRate);
+  const sessionLoad = useSession((state) => state.load);
+  const maxLoad = useSession(({ headline }) => headline && maxLoadOf(headline));
+  const scaling = useUi(scalingPlanSlice);
+  const planLoad = useUi(scalingRequestSlice, (request) => request?.load);
+  const stepTitle = useUi(scalingPreviewSlice, (preview) => preview?.title);
+  const plan = (scaling?.status === "running" || scaling?.status === "ready") && scaling.load > 1 ? scaling : null;
+  const range = plan === null ? defaultRange : { ...defaultRange, min: 1, max: plan.load };
+  const load = (plan && planLoad) ?? sessionLoad;
+  const limit = plan === null ? maxLoad : null;
+  const isOver = limit !== null && load > limit;
+  const rateAt = (multiple: number): number => roundToDigits(multiple * peakRate, 6);
+  const formatRate = (multiple: number): string => formatNumber(rateAt(multiple), { digits: 6 });
+  const percent = (multiple: number): string => `${positionOf(multiple, range) * 100}%`;
+  const preview = (next: number): void => (plan === null ? session.setLoad(next) : previewLoad(session, next));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Rejected text is outdated once the load changes.
+  useEffect(() => pageFieldStore.setDraft("/Load", null), [load]);
+
+  function previewRate(rate: number): string | null {
+    if (rate < rateAt(range.min) || rate > rateAt(range.max))
+      return `You can preview ${formatRate(range.min)} to ${formatRate(range.max)} req/s.`;
+    preview(rate === rateAt(1) ? 1 : rate / peakRate);
+    return null;
+  }
+
+  function snapToRoundRate(multiple: number): number {
+    const rate = roundToTwoDigits(multiple * peakRate);
+    return rate === roundToTwoDigits(peakRate) ? 1 : rate / peakRate;
+  }
+
+  function endPreview(): void {
+    // The clicked button is about to disappear.
+    control.current?.querySelector<HTMLElement>('[role="slider"]')?.focus();
+    previewLoad(session, null);
+    session.setLoad(1);
+  }
+
+  return (
+    <div ref={control} className={styles["control"]}>
+      <b aria-hidden="true">Load</b>
+      <div className={styles["field"]}>
+        {/* A preview isn't an edit, so its rejected text isn't saved with the design. */}
+        <FieldStoreContext value={pageFieldStore}>
+          <CompactNumberField
+            label="Load"
+            unit="req/s"
+            value={rateAt(load)}
+            step={rateAt(0.1)}
+            onCommit={previewRate}
+          />
+        </FieldStoreContext>
+      </div>
+      <Slider
+        {...range}
+        label="Load"
+        value={load}
+        round={plan === null ? snapToRoundRate : roundToTwoDigits}
+        nextValue={nextLogValue}
+        valueText={[`${formatRate(load)} requests per second`, isOver && "above max throughput", stepTitle]
+          .filter(Boolean)
+          .join(", ")}
+        onChange={preview}
+      >
+        {limit === null ? null : <span className={styles["beyond"]} style={{ left: percent(limit) }} />}
+        {isOver ? (
+          <span className={styles["excess"]} style={{ left: percent(limit), right: `calc(100% - ${percent(load)})` }} />
+        ) : null}
+        {unique(plan?.steps.map(({ fromLoad }) => fromLoad) ?? [])
+          .slice(1)
+          .map((start) => (
+            <span key={start} className={styles["step"]} style={{ left: percent(start) }} />
+          ))}
+      </Slider>
+      <div className={styles["preview"]} inert={load === 1}>
+        <span>Preview</span>
+        {plan === null && keep?.disabledReason === null ? (
+          <Button
+            size="small"
+            variant="primary"
+            aria-label="Keep load"
+            onClick={() => {
+              keep.action.run();
+              endPreview();
+            }}
+          >
+            Keep
+          </Button>
+        ) : null}
+        <Button size="small" aria-label="Reset load" onClick={endPreview}>
+          Reset
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { type Design, type ScenarioEffect } from "#src/core/design/document.ts";
+import { parseZoneId } from "#src/core/design/ids.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { type WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { questionOf, questionTitle, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
+import type { Session } from "../session/session.ts";
+import { openQuestionSlice } from "../ui-store/open-question.ts";
+import { uiStore } from "../ui-store/ui-store.ts";
+import { simulate, simulateScenario } from "./simulate.ts";
+
+export const effectsOf = (question: WhatIfQuestion): readonly ScenarioEffect[] =>
+  "effects" in question ? question.effects : [];
+
+/** Returns why the question has no answer, or null if it has one. */
+export function findBlocker(design: Design, question: WhatIfQuestion): string | null {
+  if (!hasTraffic(design)) return "Set a request rate to get an answer.";
+  if (question.type === "swap" && question.to === "") return "There's no other product or machine to compare with.";
+  const exists = (id: string): boolean => design.nodes.has(ownerId(id)) || design.edges.has(id) || !!parseZoneId(id);
+  const targets = question.type === "swap" ? [question] : effectsOf(question);
+  return targets.every(({ target }) => !target || exists(target))
+    ? null
+    : "That component was deleted. Choose another.";
+}
+
+/** Plays the open what-if question, or else the current load. A scaling plan has nothing to play until it's applied. */
+export async function simulateQuestion(session: Session): Promise<void> {
+  const open = uiStore(session).get(openQuestionSlice);
+  if (open === null) return simulate(session);
+  const { design, answer: analysis } = session.store.getState();
+  const saved = open.isEdited ? undefined : design.scenarios.get(open.savedId ?? "");
+  const question = saved === undefined ? open.question : questionOf(saved);
+  const blocker = findBlocker(design, question);
+  if (blocker !== null) return session.notify("info", blocker);
+  const answer = sameJson(analysis.result?.value.question, question) ? analysis.result?.value : undefined;
+  if (question.type === "growth") return simulate(session);
+  if (question.type === "combinations") return simulate(session, answer?.combinations?.pairs[0]?.effects);
+  if (question.type === "swap") {
+    const { swapProduct } = await import("#src/core/planning/swap/swap-product.ts");
+    const swapped = swapProduct(design, question);
+    return simulate(
+      session,
+      [],
+      swapped.ok ? { fixedDesign: swapped.value, title: questionTitle(design, question) } : {},
+    );
+  }
+  const { effects } = question;
+  // In a simulation, an effect without a duration never ends.
+  const recoveryMs = effects.every(({ forMs }) => forMs !== undefined) ? (answer?.impact?.recoveryMs ?? 0) : 0;
+  if (saved && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, recoveryMs);
+  else simulate(session, effects, { recoveryMs, ...(saved && { title: savedQuestionTitle(design, saved) }) });
+}
