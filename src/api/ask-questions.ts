@@ -1,4 +1,3 @@
-import { findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -6,23 +5,11 @@ import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
-import { writeStatement } from "#src/io/write-statement.ts";
-import { DesignError } from "./design-error.ts";
-import { editDesign } from "./edit-design.ts";
+import { questionsOf } from "#src/io/design-questions.ts";
 import type { Question } from "./types.ts";
 
 export function askQuestions(state: SolvedState, { inputs }: Pick<LikelyRanges, "inputs">): readonly Question[] {
-  return findQuestions(state, inputs, {
-    write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
-    apply(text) {
-      try {
-        return editDesign(state.design, { text }).design;
-      } catch (error) {
-        if (error instanceof DesignError) return null;
-        throw error;
-      }
-    },
-  });
+  return questionsOf(state, inputs).map(({ reason: _reason, other: _other, ...question }) => question);
 }
 
 /** Formats questions as plain text for the CLI and the MCP server. */

@@ -14,11 +14,9 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { keyBy, runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
+import { planEdit } from "#src/io/plan-edit.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
-import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
-import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { DesignError, throwInvalidValue } from "./design-error.ts";
 import { findByName, findSimilarNames, namedItems } from "./find-by-name.ts";
 import { solvedStateOf } from "./solved-state.ts";
@@ -107,15 +105,7 @@ function applyText(design: Design, source: string): Edited {
   if (/^\s*\{\s*"/.test(text) || (detectFormat(text)?.folder ?? "d2") !== "d2") reject("is in another format");
   if (proseLines.length > 0) reject(`Line ${proseLines[0]} is a sentence`);
   const existing = namedItems(design.nodes, "component");
-  const names = new Set(existing.map(({ name }) => normalizeForSearch(name)));
-  const parsed = parseTextSyntax(text, design);
-  const nodes = parsed.nodes.map((node) => {
-    const { name, isQuoted, isGroup } = node;
-    const match = isQuoted || !names.has(normalizeForSearch(name)) ? design.nodes.get(name) : undefined;
-    return match && (!isGroup || kindDirectory.isContainer(match.kind)) ? { ...node, id: name } : node;
-  });
-  const isWholeDesign = [...design.nodes.values()].every(({ position }) => position === undefined);
-  const plan = planText({ ...parsed, nodes }, { design, isWholeDesign });
+  const { plan, nodes } = planEdit(design, text);
   for (const [id = "", ...others] of plan.ties)
     reject(`"${nodeName(design, id)}" is ambiguous`, `an ID in quotes: "${[id, ...others].join('", "')}"`);
   for (const { at, text: warning, quickFix } of plan.warnings.filter(({ isNote }) => !isNote)) {

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import { findGuess } from "#src/core/assumptions/list-guesses.ts";
-import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
+import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
+import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
+import type { Command, Design, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import {
@@ -24,6 +24,7 @@ import { formatHandlers, handledByOf } from "#src/core/editing/journeys/handled-
 import { joiningJourney, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { callRates } from "../support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -103,15 +104,15 @@ describe("views of routes", () => {
   function textOf(design: Design, targetId: string) {
     const edge = design.edges.get(edgeTo(design, targetId));
     const report = reportOf(design)?.edges.find(({ id }) => id === edge?.id);
-    return edge && edgeTextOf(design, edge, report, { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false });
+    return edge && edgeTextOf(design, edge, report, { hasMetrics: true, isQuiet: true, hitRatio: null, isCut: false });
   }
 
   it("labels connections with the calls of routes, not with replaced settings", () => {
     const design = shop("app -> api -> redis, postgres\napi -> pricing: x3");
     const at = { journeyId: "browse", callerId: "api", index: 2 };
     const routed = run(run(design, removeCall, at), updateCall, { ...at, journeyId: "buy", fields: { calls: null } });
-    expect(textOf(routed, "pricing")).toEqual({ chip: "", label: "buy only" });
-    expect(textOf(routed, "postgresql")).toEqual({ chip: "", label: "on cache miss" });
+    expect(textOf(routed, "pricing")).toEqual({ guess: "", label: "buy only" });
+    expect(textOf(routed, "postgresql")).toEqual({ guess: "", label: "on cache miss" });
     expect(textOf(run(routed, removeCall, { ...at, journeyId: "buy" }), "pricing")?.label).toBe("not in any journey");
   });
 
@@ -136,10 +137,10 @@ describe("views of routes", () => {
 
   it("offers each journey for a guessed connection of a gateway, with its whole rate", () => {
     const guess = { type: "connection", record: edgeTo(food, "service-2") } as const;
-    const offered = findGuess(food, null, guess)?.alternatives ?? [];
-    const alternatives = offered.map(({ values }) => values);
-    const [, ...outcomes] = tryAlternatives(food, catalog, { load: 1, whatIfEffects: [], guess, alternatives });
-    expect(offered.map(({ label }, index) => [label, Math.round(outcomes[index]?.traffic ?? 0)])).toEqual([
+    const offered = listGuesses(food, null).find(({ record }) => record === guess.record)?.alternatives ?? [];
+    const rateWith = (values: Settings): number =>
+      Math.round(callRates(run(food, replaceGuess, { ...guess, values }))[guess.record] ?? 0);
+    expect(offered.map(({ label, values }) => [label, rateWith(values)])).toEqual([
       ["Browse only", 2000],
       ["Checkout only", 60],
       ["Track order only", 1500],

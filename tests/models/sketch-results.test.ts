@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { fractionValues } from "#src/core/assumptions/connection-guess.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
@@ -12,7 +11,6 @@ import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { present } from "./design-reports.ts";
 
 function prepare(design: Design): PreparedAnalysis {
   const prepared = prepareAnalysis(design, catalog);
@@ -39,11 +37,6 @@ it.each([
     const calls = reportAt(prepare(design), 1).edges.filter(({ id }) => design.edges.get(id)?.source === "gateway");
     expect(calls.map(({ callsPerSecond }) => Math.round(callsPerSecond))).toEqual(rates);
   }
-});
-
-it("stores a custom percentage as a weight if a router's targets have different types", () => {
-  const design = sketchFrom("users reads 10/s -> gateway -> api, lb; lb -> web server");
-  expect(fractionValues(design, present(design.edges.get("gateway-to-api")), 0.3)).toEqual({ weight: 0.3 });
 });
 
 it.each([

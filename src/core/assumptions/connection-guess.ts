@@ -10,7 +10,6 @@ import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
@@ -215,21 +214,6 @@ const trafficNouns: Readonly<Record<string, string>> = {
 };
 
 /** Returns the noun for the requests that use a connection, such as "reads" or "cache misses". */
-export function trafficNoun({ settings }: DesignEdge, guessed: Settings): string {
+function trafficNoun({ settings }: DesignEdge, guessed: Settings): string {
   return trafficNouns[String(guessed["condition"] ?? settings?.["condition"])] ?? "requests";
-}
-
-/**
- * Returns settings that send a fraction of the traffic over a connection. A router needs a weight, because reducing
- * `calls` would drop requests.
- */
-export function fractionValues(design: Design, edge: DesignEdge, fraction: number): Settings {
-  const peers = peersOf(design, edge);
-  if (peers.length === 0 || fraction >= 1) return { calls: fraction };
-  const weights = peers.map((peer) => userSettings(peer)["weight"]);
-  const fixed = sumBy(weights, (weight) => Number(weight ?? 0));
-  // Percentages are exact shares, and inference gives the rest to the connections that have none.
-  if (peers.every(({ guessed }) => guessed !== undefined) && fixed + fraction < 1 + 1e-9) return { weight: fraction };
-  const others = sumBy(weights, (weight) => Number(weight ?? 1));
-  return { weight: roundToDigits((others * fraction) / (1 - fraction), 12) };
 }

@@ -1,9 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { ascending, findById } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { componentGuesses } from "./component-guesses.ts";
 import { connectionGuess } from "./connection-guess.ts";
-import { type Guess, type GuessKey, guessId, guessTableOf, isMinor, isTraitGuess } from "./guess.ts";
+import { type Guess, guessId, isMinor } from "./guess.ts";
 import { rateGuesses } from "./rate-guesses.ts";
 import { targetGuess } from "./target-guess.ts";
 import { traitGuess } from "./trait-guess.ts";
@@ -28,20 +28,4 @@ export function listGuesses(design: Design, report: Edges, changes: VerdictChang
       (owner) => traitGuess(design, owner) ?? [],
     ),
   ].sort(ascending(rank));
-}
-
-export function findGuess(design: Design, report: Edges, { type, record }: GuessKey): Guess | null {
-  if (isTraitGuess(type)) {
-    const owner = design[guessTableOf(type)].get(record);
-    return owner === undefined ? null : traitGuess(design, owner);
-  }
-  if (type === "rate") return rateGuesses(design).find((guess) => guess.record === record) ?? null;
-  if (type === "connection") {
-    const edge = design.edges.get(record);
-    const edgeReport = findById(report?.edges, record);
-    return edge === undefined ? null : connectionGuess(design, edge, edgeReport);
-  }
-  const node = design.nodes.get(record);
-  if (node !== undefined && type === "targets") return targetGuess(design, node);
-  return node === undefined ? null : (componentGuesses(design, node).find((guess) => guess.type === type) ?? null);
 }

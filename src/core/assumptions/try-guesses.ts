@@ -1,76 +1,10 @@
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
-import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
-import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
-import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
-import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { descending, findById, getOrCreate, indexById, maxBy } from "#src/core/util/collections.ts";
-import { succeed } from "#src/core/util/result.ts";
+import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { descending, getOrCreate, indexById } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
+import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
 import { type Decision, replaceGuess } from "./decide-guess.ts";
-import { type Guess, type GuessKey, guessId, isMinor, isTraitGuess } from "./guess.ts";
+import { type Guess, guessId, isMinor, isTraitGuess } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
-
-export interface GuessTrialOptions {
-  readonly load: number;
-  readonly whatIfEffects: readonly ScenarioEffect[];
-  readonly guess: GuessKey;
-  readonly alternatives: readonly Settings[];
-}
-
-export interface GuessOutcome {
-  /** Calls per second over the connection, or requests per second to the component. */
-  readonly traffic: number;
-  /**
-   * Utilization of the connection's target, or of the busiest component for a rate guess. Null if capacity is
-   * unlimited.
-   */
-  readonly utilization: number | null;
-  /** For a guess about a router's targets: the least available journey through the router. */
-  readonly downtime?: OutageReport | undefined;
-}
-
-/**
- * Analyzes the design with the guessed value, and then with each alternative. An entry is null if its analysis fails.
- */
-export function tryAlternatives(
-  design: Design,
-  catalog: Catalog,
-  { load, whatIfEffects: scenarioEffects, guess, alternatives }: GuessTrialOptions,
-): readonly (GuessOutcome | null)[] {
-  const context = { design, catalog, whatIfEffects: scenarioEffects };
-  return [null, ...alternatives].map((values) => {
-    const variant = evaluateDecision(context, values && { ...guess, values }, load);
-    if (variant === null) return null;
-    const { compiled, solution } = variant;
-    const loads = withReplicaLoads(variant.loads());
-    const edge = guess.type === "connection" ? design.edges.get(guess.record) : undefined;
-    const node =
-      guess.type === "rate"
-        ? maxBy(loads, (item) => item.demandUtilization)
-        : findById(loads, edge?.target ?? guess.record);
-    const index = compiled.resolved.edges.findIndex((resolved) => resolved.edge.id === edge?.id);
-    return {
-      traffic: edge === undefined ? (node?.arrivalsPerSecond ?? 0) : edgeCallRate(compiled, solution(), index),
-      utilization: node?.capacityPerSecond == null ? null : node.demandUtilization,
-      ...(guess.type === "targets" && { downtime: worstJourneyThrough(variant, guess.record) }),
-    };
-  });
-}
-
-function worstJourneyThrough({ analysis, report }: Variant, id: string): OutageReport | undefined {
-  const node = nodeIndexOf(analysis.compiled.resolved, id);
-  return maxBy(
-    report().journeys.filter((_, index) => analysis.loadIndependent.nodesOfJourney[index]?.includes(node)),
-    (item) => item.downtimeMinutesPerYear,
-  );
-}
-
-function evaluateDecision(base: VariantBase, decision: Decision | null, load: number): Variant | null {
-  const changed = decision === null ? succeed(base.design) : replaceGuess(base.design, decision);
-  return changed.ok ? evaluateVariant(base, { design: changed.value }, load) : null;
-}
 
 /**
  * Limits the alternatives to test: their count times the design's size can't exceed this. A 200-component design gets
@@ -138,7 +72,8 @@ export function tryGuesses(state: SolvedState, isWanted = (_: Guess): boolean =>
 function runTrial(state: SolvedState, decision: Decision, index: number): Trial {
   const trials = getOrCreate(trialsByState, state, () => new Map<string, Trial>());
   return getOrCreate(trials, `${guessId(decision)} ${index}`, () => {
-    const variant = evaluateDecision(state, decision, state.report.load);
+    const changed = replaceGuess(state.design, decision);
+    const variant = changed.ok ? evaluateVariant(state, { design: changed.value }, state.report.load) : null;
     return { variant, changesVerdict: variant !== null && hasDifferentVerdict(state, variant) };
   });
 }

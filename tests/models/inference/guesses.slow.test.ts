@@ -4,12 +4,10 @@ import { analyze } from "#src/api/api.ts";
 import { reportContextOf } from "#src/api/results.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { edgeAppearance } from "#src/core/appearance/edge-appearance.ts";
-import { fractionValues } from "#src/core/assumptions/connection-guess.ts";
 import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import { type Guess, guessId } from "#src/core/assumptions/guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
-import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import type { Command, Design, Table } from "#src/core/design/document.ts";
@@ -161,29 +159,6 @@ describe("alternatives", () => {
     const design = sketch(shop);
     const { journeys } = choose(design, guessFor(design, /users/i, "rate"), label);
     expect([...journeys.values()].map((each) => [each.operation ?? "read", each.ratePerSecond])).toEqual(expected);
-  });
-
-  it.each([
-    [`${both} -> api -> mysql, stripe`, /Stripe/, [25, 1000, 1000]],
-    [`${both} -> lb -> cart service, profile service, review service`, /Cart/i, [250, 375, 375, 1000]],
-    [`${both} -> api -> shard 1, shard 2`, /Shard 1/i, [250, 500, 1000]],
-  ])("applies a custom 25 percent in %s", (text, subject, expected) => {
-    const design = sketch(text);
-    const guess = guessFor(design, subject);
-    const edge = design.edges.get(guess.record);
-    const values = { ...guess.values, ...(edge && fractionValues(design, edge, 0.25)) };
-    const traffic = trafficOf(run(design, replaceGuess, { ...guess, values }));
-    expect(traffic[guess.record]).toBe(expected[0]);
-    expect(Object.values(traffic).sort((first, second) => first - second)).toEqual(expected);
-  });
-
-  it("previews each one's traffic and the target's utilization", () => {
-    const design = sketch("users reads 45/s writes 5/s -> api -> mysql, stripe");
-    const guess = guessFor(design, /Stripe/);
-    const alternatives = guess.alternatives.map(({ values }) => values);
-    const outcomes = tryAlternatives(design, catalog, { load: 1, whatIfEffects: [], guess, alternatives });
-    expect(outcomes.map((outcome) => Math.round(outcome?.traffic ?? -1))).toEqual([5, 50, 45]);
-    expect(outcomes[1]?.utilization).toBeCloseTo(10 * (outcomes[0]?.utilization ?? Number.NaN));
   });
 
   it("shows a guess as a guess, and the decided condition as a label", () => {

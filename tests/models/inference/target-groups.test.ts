@@ -2,7 +2,6 @@ import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { groupCopies } from "#src/core/compile/resolve/copies.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -91,13 +90,12 @@ it.each([
   expect([design, viaText(design)].map(copiesIn)).toEqual([copies, copies]);
 });
 
-it("compares the choices by the downtime of a journey through the router", () => {
+it("lowers a journey's downtime if its router's targets become copies", () => {
   const design = sketch("lb -> menu service x1, order service x1; admins reads 1/s -> admin api x1 -> s3");
   const guess = present(targetGuessOf(design));
-  const alternatives = guess.alternatives.map(({ values }) => values);
-  const [different, copies] = tryAlternatives(design, catalog, { load: 1, whatIfEffects: [], guess, alternatives }).map(
-    (outcome) => outcome?.downtime?.downtimeMinutesPerYear,
+  const changed = unwrap(replaceGuess(design, { ...guess, ...guess.alternatives[0] }));
+  const [different, copies] = [design, changed].map(
+    (each) => reportAt(unwrap(prepareAnalysis(each, catalog)), 1).journeys[0]?.downtimeMinutesPerYear,
   );
-  expect(different).toBe(reportAt(unwrap(prepareAnalysis(design, catalog)), 1).journeys[0]?.downtimeMinutesPerYear);
   expect(copies).toBeLessThan(present(different) / 2);
 });

@@ -3,7 +3,7 @@ import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import { isTraitGuess } from "#src/core/assumptions/guess.ts";
-import { findGuess, listGuesses } from "#src/core/assumptions/list-guesses.ts";
+import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { pasteFragment } from "#src/core/design/commands/insert-copies.ts";
@@ -105,7 +105,6 @@ test("lists and confirms the traits of a hand-written file", () => {
   };
   const design = unwrap(readDesignFile(JSON.stringify(file), kinds));
   const guesses = traitGuessesOf(design);
-  expect(guesses.map((guess) => findGuess(design, null, guess))).toEqual(guesses);
   const { nodes, edges, journeys } = unwrap(acceptGuesses(design, { guesses }));
   expect([...nodes.values(), ...edges.values(), ...journeys.values()].flatMap(({ traits }) => traits ?? [])).toEqual([
     { confirmedWrites: true },

@@ -9,8 +9,10 @@ import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
+import { connectionGuess } from "../connection-guess.ts";
 import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
 import type { ImpactEstimator } from "./impact.ts";
+import { otherPercentage } from "./other-answer.ts";
 import type { AnsweredCall, Candidate, Option } from "./question.ts";
 import { routingCandidates } from "./routing-candidates.ts";
 
@@ -106,10 +108,18 @@ function shareCandidate(
       answers.map((answer) => callOption(design, edge, { ...answer, isCount })),
       (each) => each.label,
     );
+    const isBatch = answers[0]?.batch !== undefined;
+    const { statement } = callOption(design, edge, isBatch ? { batch: 1 } : { share: 1, isCount });
     return {
       id: `call:${edge.id}`,
-      type: answers[0]?.batch ? "batch" : "share",
+      type: isBatch ? "batch" : "share",
       question,
+      reason:
+        connectionGuess(design, edge, solved)?.reason ??
+        "The design doesn't say, so Plimsoll assumed one call per request.",
+      other: isBatch
+        ? { label: "Another batch size", field: { min: 1, integer: true }, statement, amount: 1 }
+        : otherPercentage(statement),
       nodes: [edge.source, edge.target],
       edges: [edge.id],
       options: [...options.values()].slice(0, 4),

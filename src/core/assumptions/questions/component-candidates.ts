@@ -15,6 +15,7 @@ import { missCallsOf } from "../miss-calls.ts";
 import { findSingleRate } from "../rate-guesses.ts";
 import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
 import type { ImpactEstimator } from "./impact.ts";
+import { otherPercentage } from "./other-answer.ts";
 import type { Candidate, Option } from "./question.ts";
 
 /** Lists the open decisions about each client's mix and each component's type and settings. */
@@ -48,7 +49,7 @@ function guessCandidate(
   estimator: ImpactEstimator,
   { guess, variants, changesVerdict }: GuessTrials,
 ): Candidate | null {
-  const { type, record, question, alternatives } = guess;
+  const { type, record, question, reason, alternatives } = guess;
   const impact = maxOf(variants, (variant) => estimator.ofVariant(variant), Number(changesVerdict === true));
   const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;
   if (rate === undefined) {
@@ -57,6 +58,7 @@ function guessCandidate(
       ...aboutNode(type === "type" ? type : "behavior", record),
       id: guessId(guess),
       question,
+      reason,
       options,
       doubt: 0.1,
       impact,
@@ -75,6 +77,8 @@ function guessCandidate(
   return {
     ...aboutNode("mix", journey.source),
     question,
+    reason,
+    other: otherPercentage({ type: "rates", node: journey.source, reads: 0, writes: total }),
     options,
     doubt: writeJourney ? 0.5 : 0.15,
     impact,
@@ -103,6 +107,11 @@ function hitRatioCandidate(
   return {
     ...aboutNode("hit-ratio", id),
     question: `What is the hit ratio of ${nodeName(design, id)}?`,
+    reason:
+      assumed === 0
+        ? "It's in front of application code, so Plimsoll assumed that it caches nothing."
+        : "It has no hit ratio, so Plimsoll assumed a typical one.",
+    other: otherPercentage({ type: "settings", node: id, values: { hitRatio: 1 } }),
     options: ratios.map((hitRatio) => settingsOption(id, formatPercent(hitRatio), { hitRatio })),
     doubt: isCdn ? 0.6 : 0.4,
     impact: maxOf(ratios, impactAt),
@@ -118,16 +127,23 @@ function capacityCandidate(
   const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed;
   const [analyzed, work] = [analysis.compiled.resolved.nodeById.get(id), itemById(report.nodes, id)?.work];
   if (!isOpen || !analyzed || node?.id !== id || node.autoSized) return null;
+  const option = (each: number): Option =>
+    settingsOption(
+      id,
+      formatRateOf(each),
+      settingsToEnter(analyzed.node, analyzed.kind, { key: setting, value: each, work }),
+    );
   return {
     ...aboutNode("capacity", id),
     question: `How many requests can one instance of ${nodeName(design, id)} handle?`,
-    options: [value, ...range.map((each) => roundToDigits(each, 2))].map((each) =>
-      settingsOption(
-        id,
-        formatRateOf(each),
-        settingsToEnter(analyzed.node, analyzed.kind, { key: setting, value: each, work }),
-      ),
-    ),
+    reason: "It has no measured capacity, so Plimsoll assumed a typical one.",
+    other: {
+      label: "Another rate",
+      field: { unit: "req/s", min: 0.001 },
+      statement: option(value).statement,
+      amount: value,
+    },
+    options: [value, ...range.map((each) => roundToDigits(each, 2))].map(option),
     // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
     doubt: 0.3,
     impact: 1 - range[0] / value,

@@ -1,4 +1,5 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
@@ -9,10 +10,15 @@ import { trialBudget } from "../try-guesses.ts";
 import { callCandidates } from "./call-candidates.ts";
 import { componentCandidates } from "./component-candidates.ts";
 import { ImpactEstimator, impactOf, type Outlook, ratesOf, trafficMoves } from "./impact.ts";
-import type { AnswerSyntax, Candidate, Question } from "./question.ts";
+import {
+  type AnswerResult,
+  type AnswerSyntax,
+  type Candidate,
+  maxQuestions,
+  minImpact,
+  type Question,
+} from "./question.ts";
 
-const maxQuestions = 3;
-const minImpact = 0.2;
 /** Allows for the rounded values in an assumed answer. */
 const maxAssumedImpact = 0.02;
 /** Enough for three questions with four answers each, and two that turn out not to matter. */
@@ -85,20 +91,26 @@ function solveCandidate(
     impact: maxOf(answers, ({ outlook }) => impactOf(state, base, outlook)),
     solved: {
       ...about,
-      answers: answers.map(({ label, text, outlook: { passed, limit, cost, rates } }, index) => ({
+      answers: answers.map(({ label, text, outlook }, index) => ({
         label,
         isAssumed: index === 0,
         text,
-        result: {
-          passed,
-          maxThroughputPerSecond: limit,
-          monthlyCost: cost,
-          traffic: shown.map((edge) => ({ edge, callsPerSecond: rates.get(edge) ?? 0 })),
-        },
+        result: resultOf(outlook, shown),
       })),
       template,
     },
   };
+}
+
+/** Solves the design that an answer gives. Returns null if it can't be analyzed. */
+export function solveAnswer(state: SolvedState, design: Design, edges: readonly string[]): AnswerResult | null {
+  const variant = evaluateVariant(state, { design }, state.report.load);
+  return variant && resultOf(outlookOf(variant, state.report), edges);
+}
+
+function resultOf({ passed, limit, cost, rates }: Outlook, edges: readonly string[]): AnswerResult {
+  const traffic = edges.map((edge) => ({ edge, callsPerSecond: rates.get(edge) ?? 0 }));
+  return { passed, maxThroughputPerSecond: limit, monthlyCost: cost, traffic };
 }
 
 function outlookOf(variant: Variant, base: AnalysisReport): Outlook {

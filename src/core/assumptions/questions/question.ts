@@ -1,4 +1,9 @@
 import type { Design, Settings } from "#src/core/design/document.ts";
+import type { AmountField } from "#src/core/util/amounts/parse-amount.ts";
+
+export const maxQuestions = 3;
+/** The smallest relative change that's worth a question. */
+export const minImpact = 0.2;
 
 export interface AnsweredCall {
   readonly target: string;
@@ -30,10 +35,29 @@ export interface AnswerSyntax {
   apply(text: string): Design | null;
 }
 
+export interface AnswerResult {
+  readonly passed: boolean;
+  readonly maxThroughputPerSecond: number | null;
+  readonly monthlyCost: number | null;
+  /** The connections that the question moves most. They're the same for all of its answers. */
+  readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+}
+
+/** The field for a number that no answer offers. `statement` states `amount`, and is scaled to the typed number. */
+export interface OtherAnswer {
+  readonly label: string;
+  readonly field: AmountField;
+  readonly statement: Statement;
+  readonly amount: number;
+}
+
 export interface Question {
   readonly id: string;
   readonly type: "mix" | "journey" | "split" | "share" | "batch" | "hit-ratio" | "type" | "behavior" | "capacity";
   readonly question: string;
+  /** One sentence that explains the assumed answer. */
+  readonly reason: string;
+  readonly other?: OtherAnswer;
   /** `nodes` and `edges` are the IDs to highlight. */
   readonly nodes: readonly string[];
   readonly edges: readonly string[];
@@ -41,13 +65,7 @@ export interface Question {
     readonly label: string;
     readonly isAssumed: boolean;
     readonly text: string;
-    readonly result: {
-      readonly passed: boolean;
-      readonly maxThroughputPerSecond: number | null;
-      readonly monthlyCost: number | null;
-      /** The connections that the question moves most. They're the same for all of its answers. */
-      readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
-    };
+    readonly result: AnswerResult;
   }[];
   readonly template: string;
 }

@@ -5,10 +5,12 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { idsOf, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { ImpactEstimator } from "./impact.ts";
+import { otherPercentage } from "./other-answer.ts";
 import type { AnsweredCall, Candidate, Option } from "./question.ts";
 
 /** The share of a router's requests that an answer gives to its main target. */
@@ -45,17 +47,17 @@ export function routingCandidates(
       label,
       statement: { type: "calls", node: router, calls: withShares(open, split) },
     });
+    const assumed = option(shares.map((share) => formatPercent(share)).join(", "), shares);
     const mains = open.slice(0, 3);
     return [
       {
         id: `split:${router}`,
         type: "split",
         question: `How does ${nodeName(design, router)} split its requests?`,
+        reason: `Its connections to ${joinWithAnd(open.map(nameOf))} have no percentages.`,
+        other: { ...otherPercentage(assumed.statement), label: "Other percentages, in that order" },
         ...subjects,
-        options: [
-          option(shares.map((share) => formatPercent(share)).join(", "), shares),
-          ...mains.map((main) => option(`Mostly to ${nameOf(main)}`, favor(main))),
-        ],
+        options: [assumed, ...mains.map((main) => option(`Mostly to ${nameOf(main)}`, favor(main)))],
         doubt: 1,
         impact: impactOf(mains, () => total * mainShare),
       },
@@ -81,6 +83,7 @@ export function routingCandidates(
       id: `journey:${router}:${id}`,
       type: "journey",
       question: `Which service handles ${traffic}?`,
+      reason: `This journey has no route, so Plimsoll ${isSplit ? "split it" : "guessed from the names and labels"}.`,
       ...subjects,
       options: [
         ...(isSplit ? [option(`Split among ${used.length} services`, even)] : used.map(only)),

@@ -1,0 +1,39 @@
+import { expect, it } from "vitest";
+import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
+import { previewAnswer, questionsOf } from "./design-questions.ts";
+import { writeStatement } from "./write-statement.ts";
+
+const gateway = "users reads 900/s -> api gateway -> menu service, cart service, tax service";
+
+function ask(sketch: string, type: string) {
+  const state = solve(sketchFrom(sketch));
+  const other = questionsOf(state, []).find((question) => question.type === type)?.other;
+  if (other === undefined) throw new Error(`No ${type} question takes another value.`);
+  return { state, other };
+}
+
+it.each([
+  ["mix", "30%", 300, "users 1000/s -> api -> postgres: always\napi -> stripe: on write"],
+  ["mix", "100", 1000, "users 1000/s -> api -> postgres: always\napi -> stripe: on write"],
+  ["share", "2.5", 25, "users reads 1000/s -> api -> postgres, elasticsearch"],
+  ["share", "0", 0, "users reads 1000/s -> api -> postgres, elasticsearch"],
+  ["hit-ratio", "70", 900, "users reads 3000/s -> cloudfront -> s3"],
+  ["batch", "30", 30, "sensors writes 900/s -> kafka -> worker -> clickhouse"],
+  ["split", "60%, 30%, 10%", 90, gateway],
+])("previews a typed %s of %s as %d req/s on the last connection", (type, typed, rate, sketch) => {
+  const { state, other } = ask(sketch, type);
+  const statement = valueOrNull(readOtherAnswer(other, typed));
+  const edges = [...state.design.edges.keys()].slice(-1);
+  const result = statement && previewAnswer(state, writeStatement(state.design, statement, false), edges);
+  expect(result?.traffic[0]?.callsPerSecond).toBeCloseTo(rate, 0);
+});
+
+it.each(["60, 40", "60, 30, 20"])("rejects the split %s among three targets", (typed) => {
+  expect(readOtherAnswer(ask(gateway, "split").other, typed)).toEqual({
+    ok: false,
+    problem: "Enter 3 percentages that add up to 100%.",
+  });
+});

@@ -1,0 +1,26 @@
+import { findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
+import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import type { RankedInput } from "#src/core/results/likely-ranges.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { applyAnswer } from "./plan-edit.ts";
+import { writeStatement } from "./write-statement.ts";
+
+function withAnswer(design: Design, text: string): Design | null {
+  const edited = applyAnswer(design, text);
+  return edited.ok ? finishEdit(design, edited.value) : null;
+}
+
+export function questionsOf(state: SolvedState, inputs: readonly RankedInput[]): readonly Question[] {
+  return findQuestions(state, inputs, {
+    write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
+    apply: (text) => withAnswer(state.design, text),
+  });
+}
+
+/** Returns the result of a typed answer, with the traffic of these connections. Null if it doesn't apply. */
+export function previewAnswer(state: SolvedState, text: string, edges: readonly string[]): AnswerResult | null {
+  const design = withAnswer(state.design, text);
+  return design && solveAnswer(state, design, edges);
+}

@@ -1,0 +1,30 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { reject } from "#src/core/design/commands/command-result.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { parseTextSyntax } from "./text-syntax/parse-text-syntax.ts";
+import type { ParsedText } from "./text-syntax/parsed-text.ts";
+import { planText, type TextPlan } from "./text-syntax/plan-text.ts";
+
+/** Plans text that can refer to the design's components by ID as well as by name. */
+export function planEdit(design: Design, text: string): Pick<ParsedText, "nodes"> & { readonly plan: TextPlan } {
+  const existing = [...design.nodes.values()];
+  const names = new Set(existing.map(({ id, name = id }) => normalizeForSearch(name)));
+  const parsed = parseTextSyntax(text, design);
+  const nodes = parsed.nodes.map((node) => {
+    const { name, isQuoted, isGroup } = node;
+    const match = isQuoted || !names.has(normalizeForSearch(name)) ? design.nodes.get(name) : undefined;
+    return match && (!isGroup || kindDirectory.isContainer(match.kind)) ? { ...node, id: name } : node;
+  });
+  const isWholeDesign = existing.every(({ position }) => position === undefined);
+  return { nodes, plan: planText({ ...parsed, nodes }, { design, isWholeDesign }) };
+}
+
+/** Applies the text of an answer to a question. */
+export const applyAnswer: Command<string> = (design, text) => {
+  const { plan } = planEdit(design, text);
+  const warning = plan.warnings.find(({ isNote }) => !isNote);
+  if (warning === undefined) return upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
+  return reject({ code: "syntax", path: [], message: warning.text, expected: "another answer" });
+};
