@@ -1,9 +1,8 @@
-import { CircleCheck, CircleMinus, GitCompareArrows, Lock, TriangleAlert } from "lucide-react";
+import { CircleCheck, CircleHelp, CircleMinus, GitCompareArrows, Lock, TriangleAlert } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
-import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
 import type {
@@ -104,7 +103,7 @@ export function PreviewLists({ built, answers, mainPath, onAnswer }: PreviewList
         </Section>
       )}
       {guessed.length > 0 && (
-        <Section icon={<GuessMark />} title="Guessed" note="You can change these later" items={guessed} limit={6}>
+        <Section icon={<CircleHelp />} title="Guessed" note="You can change these later" items={guessed} limit={6}>
           {(row) => (
             <Row key={row.id} title={row.title} reason={row.reason} location={locate(row.at)}>
               {guessControl(row)}

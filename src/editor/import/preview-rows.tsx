@@ -1,7 +1,5 @@
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
-import chipStyles from "#src/editor/shared/guess-chip.module.css";
-import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
@@ -56,7 +54,7 @@ interface ChoiceMenuProps {
   readonly onChange: (option: string) => void;
 }
 
-/** A dashed chip while the value is a guess, as on the canvas, and a solid one after the user changes it. */
+/** A dashed chip while the value is a guess, and a solid one after the user changes it. */
 export function ChoiceMenu({ row: { title, options, selected }, onChange }: ChoiceMenuProps) {
   const isGuess = selected === options[0];
   if (options.length < 2) return <span className={classNames(styles["choice"], styles["reason"])}>{selected}</span>;
@@ -70,14 +68,8 @@ export function ChoiceMenu({ row: { title, options, selected }, onChange }: Choi
         onSelect: () => onChange(label),
       }))}
       trigger={
-        <button
-          type="button"
-          className={classNames(chipStyles["chip"], styles["choice"])}
-          aria-label={`${title}: ${selected}`}
-          data-guess={isGuess}
-        >
-          {isGuess && <GuessMark />}
-          <span className={chipStyles["text"]}>{selected}</span>
+        <button type="button" className={styles["choice"]} aria-label={`${title}: ${selected}`} data-guess={isGuess}>
+          {selected}
           <ChevronDown size={12} />
         </button>
       }

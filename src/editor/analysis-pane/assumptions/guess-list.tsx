@@ -1,60 +1,58 @@
-import { ArrowRight } from "lucide-react";
-import { useMemo, useRef, useState } from "react";
-import { acceptGuesses } from "#src/core/assumptions/decide-guess.ts";
-import { type Guess, guessId, verdictNote } from "#src/core/assumptions/guess.ts";
-import { findSingleRate } from "#src/core/assumptions/rate-guesses.ts";
-import { setRate } from "#src/core/design/commands/journey-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
+import { ChevronDown } from "lucide-react";
+import { type ReactElement, useMemo, useRef, useState } from "react";
+import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
+import { type Guess, guessId, guessTableOf } from "#src/core/assumptions/guess.ts";
+import type { Command } from "#src/core/design/document.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
-import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { InlineField } from "../inline-field.tsx";
+import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { usePagedRows } from "../use-paged-rows.tsx";
 import styles from "./assumptions.module.css";
 import { focusSectionHeading } from "./focus-section-heading.ts";
-import type { Assumptions } from "./use-assumptions.ts";
 
-type GuessListProps = Pick<Assumptions, "design" | "guesses" | "verdictChanges">;
-
-export function GuessList({ design, guesses, verdictChanges }: GuessListProps) {
+export function GuessList({ guesses }: { readonly guesses: readonly Guess[] }): ReactElement {
   const { rows, more } = usePagedRows(guesses, 8);
-  if (guesses.length === 0) return null;
   return (
     <>
-      <ul className={styles["guesses"]}>
-        {rows.map((guess) => {
-          const id = guessId(guess);
-          return <GuessRow key={id} design={design} guess={guess} changesVerdict={verdictChanges[id] === true} />;
-        })}
+      <ul className={styles["inputs"]}>
+        {rows.map((guess) => (
+          <GuessRow key={guessId(guess)} guess={guess} />
+        ))}
       </ul>
       {more}
     </>
   );
 }
 
-interface GuessProps {
-  readonly design: Design;
-  readonly guess: Guess;
-}
-
 /** Pointing at the row or focusing it highlights the guess on the canvas. */
-function GuessRow({ design, guess, changesVerdict }: GuessProps & { readonly changesVerdict: boolean }) {
+function GuessRow({ guess }: { readonly guess: Guess }): ReactElement {
+  const { type, record, subject, label, reason, alternatives } = guess;
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const row = useRef<HTMLLIElement>(null);
   const [isActive, setActive] = useState(false);
-  const { type, record, subject, label } = guess;
-  const source = type === "rate" ? design.journeys.get(record)?.source : undefined;
-  useOutline(useMemo(() => (isActive ? [record, source ?? record] : undefined), [isActive, record, source]));
-  function confirm(): void {
-    if (session.runOrNotify(`Confirm guess for ${subject}`, acceptGuesses, { guesses: [guess] }))
-      focusSectionHeading(row.current);
+  const outlined = useSession(({ design }) => (type === "rate" && design.journeys.get(record)?.source) || record);
+  useOutline(useMemo(() => (isActive ? [outlined] : undefined), [isActive, outlined]));
+  function decision<Args>(text: string, verb: string, command: Command<Args>, args: Args): MenuEntry {
+    const onSelect = (): void => {
+      if (session.runOrNotify(`${verb} guess for ${subject}`, command, args)) focusSectionHeading(row.current);
+    };
+    return { id: text, label: capitalize(text), onSelect };
   }
+  const items: readonly MenuEntry[] = [
+    decision("Confirm guess", "Confirm", acceptGuesses, { guesses: [guess] }),
+    ...alternatives.map((each) => decision(each.label, "Change", replaceGuess, { ...guess, ...each })),
+    { id: "settings", label: "Another value…", onSelect: () => showSettings(session, guessTableOf(type), record) },
+  ];
+  const trigger = (
+    <PaneLink aria-label={`${label}, guess for ${subject}`}>
+      {label} <ChevronDown size={12} />
+    </PaneLink>
+  );
   return (
     <li
       ref={row}
@@ -63,58 +61,11 @@ function GuessRow({ design, guess, changesVerdict }: GuessProps & { readonly cha
       onFocus={() => setActive(true)}
       onBlur={() => setActive(false)}
     >
-      <span>
-        <Subject design={design} guess={guess} />
-        {changesVerdict ? <small> {verdictNote}</small> : null}
-      </span>
-      <GuessChip
-        type={type}
-        record={record}
-        subject={subject}
-        label={label}
-        onDecided={() => focusSectionHeading(row.current)}
-      />
-      {isReadOnly ? null : (
-        <PaneLink aria-label={`Confirm ${label} for ${subject}`} onClick={confirm}>
-          Confirm
-        </PaneLink>
-      )}
-      {type === "rate" ? <TotalRate design={design} guess={guess} /> : null}
+      <div>
+        <b>{isolateRtl(subject)}</b>
+        {isReadOnly ? <span>{label}</span> : <Menu align="end" items={items} trigger={trigger} />}
+      </div>
+      <PaneNote>{isolateRtl(reason)}</PaneNote>
     </li>
-  );
-}
-
-function Subject({ design, guess: { type, record, subject } }: GuessProps) {
-  const edge = type === "connection" ? design.edges.get(record) : undefined;
-  if (edge === undefined) return isolateRtl(subject);
-  return (
-    <>
-      <bdi>{nodeName(design, edge.source)}</bdi> <ArrowRight size={11} />
-      <VisuallyHidden>to</VisuallyHidden> <bdi>{nodeName(design, edge.target)}</bdi>
-    </>
-  );
-}
-
-/** Edits the total of a guessed read and write split, and keeps the split. */
-function TotalRate({ design, guess }: GuessProps) {
-  const { run } = useSessionCommands();
-  const isReadOnly = useIsReadOnly();
-  const rate = findSingleRate(design, guess.record);
-  if (rate === undefined || rate.writeJourney === null) return null;
-  const { source } = rate.journey;
-  return (
-    <div className={styles["total"]}>
-      <PaneNote>{guess.effect}</PaneNote>
-      <InlineField scope={`total rate ${source}`}>
-        <CompactNumberField
-          label={`Total rate of ${guess.subject}`}
-          unit="req/s"
-          min={0}
-          value={rate.total}
-          disabled={isReadOnly}
-          onCommit={(ratePerSecond) => run(`Set the rate of ${guess.subject}`, setRate, { source, ratePerSecond })}
-        />
-      </InlineField>
-    </div>
   );
 }

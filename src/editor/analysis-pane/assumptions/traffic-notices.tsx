@@ -2,8 +2,6 @@ import { useDeferredValue, useMemo } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
@@ -51,7 +49,7 @@ function Notice({ check, edges, message, fix, apply }: TrafficWarning) {
             onClick={({ currentTarget }) => {
               // The fix removes this button.
               currentTarget.closest<HTMLElement>("[role=tabpanel]")?.focus();
-              if (apply === undefined) uiStore(session).set(isHandledByOpenSlice, true);
+              if (apply === undefined) session.showPage("routes");
               else session.runOrNotify(fix, apply, null);
             }}
           >

@@ -2,8 +2,6 @@ import { type FocusEvent, useState } from "react";
 
 interface RowsWhileEditing<Row> {
   readonly rows: readonly Row[];
-  /** Lets the rows change although the focus stays. */
-  readonly release: () => void;
   /** Event handlers for the list element. */
   readonly listProps: {
     readonly onFocus: () => void;
@@ -21,7 +19,6 @@ export function useRowsWhileEditing<Row extends { readonly key: string }>(
   const [frozen, setFrozen] = useState<readonly Row[] | null>(null);
   return {
     rows: frozen?.map((row) => latest.find(({ key }) => key === row.key) ?? row) ?? latest,
-    release: () => setFrozen(null),
     listProps: {
       onFocus: () => setFrozen(frozen ?? latest),
       onBlur({ currentTarget, relatedTarget, target }) {

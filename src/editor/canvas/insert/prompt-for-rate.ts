@@ -14,7 +14,7 @@ import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
 import { findEntryComponent } from "./entry-component.ts";
 
 /** The space that the rate prompt needs below its client, in canvas units. */
-const promptHeight = 90;
+const promptHeight = 126;
 
 /** Focuses the request rate prompt of the design's client. Adds a client first if there is none. */
 export function promptForRate(tools: CanvasTools): void {

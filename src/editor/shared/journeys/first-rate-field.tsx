@@ -1,33 +1,112 @@
+import { type ReactElement, type Ref, useRef, useState } from "react";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
+import type { Command } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { findSingleRates } from "#src/core/inference/rules/read-write-split.ts";
-import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { callsFrom } from "#src/core/design/queries.ts";
+import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { Field } from "#src/editor/widgets/fields/field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import styles from "./first-rate-field.module.css";
+
+/** Each value is the percentage of reads. */
+const mixes = [
+  { value: "", label: "Guess reads/writes" },
+  { value: "100", label: "All reads" },
+  ...[99, 90, 80, 50, 10].map((reads) => ({ value: `${reads}`, label: `${reads}% reads, ${100 - reads}% writes` })),
+  { value: "0", label: "All writes" },
+];
+
+const setMixedRate: Command<Readonly<{ source: string; total: number; mix: string }>> = (
+  design,
+  { source, total, mix },
+) => {
+  if (mix === "") return setRate(design, { source, ratePerSecond: total });
+  const percent = { read: Number(mix), write: 100 - Number(mix) };
+  const operations = (["read", "write"] as const).filter((operation) => percent[operation] > 0);
+  return applyEach(design, operations, (changed, operation) =>
+    setRate(changed, { source, operation, ratePerSecond: (total * percent[operation]) / 100 }),
+  );
+};
 
 interface FirstRateFieldProps {
   readonly source: string;
-  /** The first digit already creates a journey, so the caller must keep this field mounted while it's being edited. */
-  readonly onEditingChange: (isEditing: boolean) => void;
+  /** Replaces the visible label, for a field that's next to its client. */
+  readonly hiddenLabel?: string;
+  readonly inputRef?: Ref<HTMLInputElement>;
+  /** Moves the focus, because a rate removes this field. By default, the pane takes it. */
+  readonly onDone?: () => void;
 }
 
-/** Prompts for the request rate of a client that has no journeys. It's the only input that the analysis requires. */
-export function FirstRateField({ source, onEditingChange }: FirstRateFieldProps) {
-  const { run } = useSessionCommands();
-  const design = useDesign();
-  // The first digit can split the traffic into a read and a write journey, so show their combined rate.
-  const total = findSingleRates(design).rates.find(({ journey }) => journey.source === source)?.total;
+/** Asks for the rate and the read and write mix of a client without traffic. Enter or leaving applies both. */
+export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstRateFieldProps): ReactElement {
+  const session = useSessionCommands();
+  const name = useSession(({ design }) => nodeName(design, source));
+  const group = useRef<HTMLFieldSetElement>(null);
+  const [text, setText] = useState("");
+  const [mix, setMix] = useState("");
+  const [error, setError] = useState<string>();
+  const leave = onDone ?? (() => group.current?.closest<HTMLElement>("[tabindex]")?.focus());
+
+  /** Returns false if the rate is rejected. */
+  function submit(rate: string): boolean {
+    if (rate.trim() === "") return true;
+    const parsed = parseAmount(rate, { unit: "/s", measure: "rate", min: 0 });
+    if (parsed.kind !== "value") {
+      setError(parsed.kind === "problem" ? parsed.message : "Enter a rate with a unit, such as 1k/s.");
+      return false;
+    }
+    const { design } = session.store.getState();
+    const args = { source, total: parsed.value, mix };
+    if (!session.runOrNotify(`Set request rate of ${name}`, setMixedRate, args)) return false;
+    // The first rate brings the first results, which the client's inspector would cover.
+    if (!hasTraffic(design) && callsFrom(design, source).length > 0) session.select([], []);
+    return true;
+  }
+
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the field's focus.
-    <div onFocus={() => onEditingChange(true)} onBlur={() => onEditingChange(false)}>
-      <NumberField
-        label={`Request rate from ${nodeName(design, source)}`}
-        unit="req/s"
-        min={0}
-        value={total ?? null}
-        placeholder="1k, or 5M a day"
-        disabled={useIsReadOnly()}
-        onCommit={(ratePerSecond) => run("Set request rate", setRate, { source, ratePerSecond })}
-      />
-    </div>
+    <fieldset
+      ref={group}
+      className={styles["rate"]}
+      disabled={useIsReadOnly()}
+      onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || submit(text)}
+      onKeyDown={(event) => {
+        if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return;
+        event.preventDefault();
+        event.stopPropagation();
+        if (event.key === "Escape" || submit(text)) leave();
+      }}
+    >
+      <Field label={hiddenLabel ?? `Request rate from ${name}`} hideLabel={!!hiddenLabel} error={error}>
+        {(ids) => (
+          <input
+            {...ids}
+            ref={inputRef}
+            placeholder={hiddenLabel ?? "1k/s, or 5M a day"}
+            value={text}
+            inputMode="decimal"
+            autoComplete="off"
+            spellCheck={false}
+            onChange={({ target }) => {
+              setText(target.value);
+              setError(undefined);
+            }}
+          />
+        )}
+      </Field>
+      <SelectField label="Read and write mix" hideLabel={!!hiddenLabel} value={mix} options={mixes} onChange={setMix} />
+      <p>
+        {(text === "" ? ["100/s", "1k/s", "10k/s"] : [text]).map((rate) => (
+          // Keep these out of the tab order, because keyboard users can type the rate.
+          <Button key={rate} size="small" tabIndex={-1} onClick={() => submit(rate) && leave()}>
+            {text === "" ? rate : "Set rate"}
+          </Button>
+        ))}
+      </p>
+    </fieldset>
   );
 }

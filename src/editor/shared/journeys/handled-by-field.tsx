@@ -3,14 +3,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
 import { formatHandlers, handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
-import { defineSlice } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./handled-by-field.module.css";
-
-/** True while the dialog with every journey's Handled by field is open. */
-export const isHandledByOpenSlice = defineSlice<boolean>(() => false);
 
 /** Returns a sentence about the other journeys whose guessed service changed with an edit, or an empty string. */
 export function describeMovedJourneys(before: Design, after: Design, editedId: string): string {

@@ -1,0 +1,37 @@
+import { type AnswerResult, minImpact, type Question } from "#src/core/assumptions/questions/question.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
+import { edgeName } from "#src/core/what-if/format-effect.ts";
+
+interface Metric {
+  readonly title: string;
+  readonly read: (result: AnswerResult) => number | null;
+  readonly format: (value: number | null) => string;
+}
+
+/** Returns the first of max throughput, cost, and traffic that the answers clearly move, or else the closest. */
+export function movedMetric(design: Design, report: HeadlineReport, { answers }: Question): Metric {
+  const throughput: Metric = {
+    title: "Max throughput",
+    read: (result) => result.maxThroughputPerSecond,
+    format: (value) => formatThroughput(report, value),
+  };
+  const cost: Metric = {
+    title: "Monthly cost",
+    read: (result) => result.monthlyCost,
+    format: (value) => formatMoney(value, { digits: 2 }),
+  };
+  const traffic: Metric = {
+    title: `Traffic from ${edgeName(design, answers[0]?.result.traffic[0]?.edge ?? "")}`,
+    read: (result) => result.traffic[0]?.callsPerSecond ?? null,
+    format: formatRateOf,
+  };
+  const movement = ({ read }: Metric): number => {
+    const values = answers.map(({ result }) => read(result) ?? 0);
+    return Math.min(minImpact, 1 - Math.min(...values) / Math.max(...values) || 0);
+  };
+  return maxBy([throughput, cost, traffic], movement) ?? throughput;
+}

@@ -1,0 +1,25 @@
+import { ChevronRight, CircleHelp } from "lucide-react";
+import type { ReactElement } from "react";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { PaneLink } from "../pane-text.tsx";
+import styles from "./questions.module.css";
+import { useQuestions } from "./use-questions.ts";
+
+export function QuestionsButton(): ReactElement {
+  const session = useSessionCommands();
+  const { questions, status } = useQuestions();
+  return (
+    <div className={styles["entry"]} aria-busy={status === "pending"}>
+      {questions.length === 0 ? (
+        <PaneLink onClick={() => session.showPage("assumptions")}>All assumptions</PaneLink>
+      ) : (
+        <button type="button" className={styles["open"]} onClick={() => session.showPage("questions")}>
+          <CircleHelp size={16} />
+          <span>{formatQuantity(questions.length, "question")} could change this answer</span>
+          <ChevronRight size={16} />
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+import { type ReactElement, useEffect, useRef, useState } from "react";
+import type { Question } from "#src/core/assumptions/questions/question.ts";
+import { idsOf } from "#src/core/util/collections.ts";
+import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { PaneLink } from "../pane-text.tsx";
+import { AnswerForm } from "./answer-form.tsx";
+import { newRound, progressOf, type Round } from "./question-round.ts";
+import styles from "./questions.module.css";
+import { useQuestions } from "./use-questions.ts";
+
+const emptyTitles = {
+  unavailable: "Questions appear when the design has metrics.",
+  failed: "Couldn't find questions. Edit the design to try again.",
+  pending: "Checking for questions…",
+  current: "No more questions",
+};
+
+export function QuestionsPage(): ReactElement {
+  const session = useSessionCommands();
+  const { questions, status } = useQuestions();
+  const [round, setRound] = useState(newRound);
+  const { doneCount, remaining, hasMore } = progressOf(round, questions);
+  const [question, ...next] = remaining;
+  const heading = useRef<HTMLHeadingElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another question removes the focused control.
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, [question?.id]);
+  const update = (change: Partial<Round>): void => setRound({ ...round, ...change });
+  const leave = (left: Question, skippedIds = round.skippedIds): void =>
+    update({ done: [...round.done, left], skippedIds, orderIds: [...round.orderIds, ...idsOf(remaining)] });
+  const showOverview = (): void => session.showPage("overview");
+  const offersMore = hasMore && status === "current";
+  return (
+    <>
+      <PanePageHeader
+        title="Questions"
+        aside={question && `${doneCount + 1} of ${doneCount + remaining.length}`}
+        onBack={showOverview}
+      />
+      <div className={styles["page"]}>
+        <h3 ref={heading} tabIndex={-1} aria-live="polite">
+          {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitles[status]))}
+        </h3>
+        {question === undefined ? (
+          <div className={styles["actions"]}>
+            <Button variant="primary" onClick={showOverview}>
+              Show results
+            </Button>
+            {offersMore && <Button onClick={() => update({ done: [] })}>More questions</Button>}
+          </div>
+        ) : (
+          <AnswerForm
+            key={question.id}
+            question={question}
+            isCurrent={status === "current"}
+            onConfirm={() => leave(question)}
+            onSkip={() => leave(question, [...round.skippedIds, question.id])}
+          />
+        )}
+        {next.length > 0 && (
+          <section className={styles["next"]} aria-label="Next">
+            <h4>Next</h4>
+            {next.map(({ id, question: text }) => (
+              <button key={id} type="button" onClick={() => update({ orderIds: [id, ...idsOf(remaining)] })}>
+                {isolateRtl(text)}
+              </button>
+            ))}
+          </section>
+        )}
+        <PaneLink onClick={() => session.showPage("assumptions")}>All assumptions</PaneLink>
+      </div>
+    </>
+  );
+}
