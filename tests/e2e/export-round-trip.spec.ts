@@ -25,7 +25,7 @@ test("every export embeds the design and reopens as an identical new one", async
   const original = await storedDesign(page, "Taken away");
   for (const [index, { form: format, command, name }] of formats.entries()) {
     await test.step(format, async () => {
-      await expect(page.getByRole("button", { name: /^All \d+ risks/ })).toBeVisible();
+      await expect(page.getByRole("heading", { name: "Other risks" })).toBeVisible();
       const file = await captureDownload(page, () => runCommand(page, command));
       expect(file.name).toBe(name);
       if (format === "design file") expect(file.bytes.toString()).toBe(original.text);

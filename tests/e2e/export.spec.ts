@@ -12,13 +12,8 @@ import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";
 
-async function clickExportItem(page: Page, entry: string): Promise<void> {
-  await page.getByRole("button", { name: "Export", exact: true }).click();
-  await page.getByRole("menu").getByText(entry, { exact: true }).click();
-}
-
 const exportFile = (page: Page, entry: string): Promise<Download> =>
-  captureDownload(page, () => clickExportItem(page, entry));
+  captureDownload(page, () => runCommand(page, entry));
 
 /** Decodes a PNG in the browser, and returns its size and the color of a corner pixel. */
 function inspectPng(page: Page, base64: string) {
@@ -132,7 +127,7 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
 
   await test.step("a PNG and an SVG go to the clipboard", async () => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-    await clickExportItem(page, "Copy as PNG");
+    await runCommand(page, "Copy as PNG");
     await expect(page.getByText("Copied the image.")).toBeVisible();
     const types = await page.evaluate(async () =>
       (await navigator.clipboard.read()).flatMap((item) => [...item.types]),

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { runCli } from "../support/run-cli.ts";
-import { componentNodes, settledBoxOf } from "./support/canvas.ts";
+import { componentNodes, currentZoom, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, dropFile, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
@@ -93,10 +93,7 @@ async function open(page: Page, design: string): Promise<void> {
   await expect(componentNodes(page).first()).toBeVisible();
 }
 
-const zoomOf = async (page: Page) => {
-  const button = page.getByRole("button", { name: /^Zoom \d+%/ });
-  return Number(/\d+/.exec((await button.getAttribute("aria-label")) ?? "")?.[0]);
-};
+const zoomOf = async (page: Page): Promise<number> => Math.round(100 * (await currentZoom(page)));
 
 /** Zooms one step. With reduced motion, the viewport updates immediately. */
 async function zoomBy(page: Page, key: string, before: number): Promise<number> {
@@ -163,7 +160,6 @@ test("an 11-component diagram is legible on a laptop, a tablet, and a projector"
   await expect(componentNode(page, "Fans")).toHaveAccessibleName(/per second/);
   await expect(page.getByRole("tablist", { name: "Analysis" })).toBeVisible();
   expect(await measureNameSize(page), "with metrics and the analysis pane").toBeGreaterThanOrEqual(12);
-  await runCommand(page, "Analysis pane");
   await runCommand(page, "Component palette");
   await page.keyboard.press("=");
   expect(await measureNameSize(page), "without metrics").toBeGreaterThanOrEqual(18);

@@ -14,11 +14,11 @@ test("a connection in a trunk can be inspected, selected, and highlighted on its
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
-  await expect(componentNode(page, "Elasticsearch").locator("[data-tag]")).toBeVisible();
+  await expect(componentNode(page, "Elasticsearch").locator("[data-numbers]")).toBeVisible();
   await wheelZoomTo(page, 0.5);
   const order = page.getByRole("group", { name: /^API gateway to Order service/ });
   const search = page.getByRole("group", { name: /^API gateway to Search service/ });
-  const labels = page.locator("[data-label-of], [data-chip-of]");
+  const labels = page.locator("[data-label-of]");
   expect(await pointOn(order, 0)).toEqual(await pointOn(search, 0));
   await expect(labels).toHaveCount(0);
 

@@ -120,7 +120,7 @@ test("edits calls with the mouse", async ({ page }) => {
   await expect(added).toBeHidden();
   await expect.poll(() => meanMs(page)).toBe(before);
 
-  await page.getByRole("switch", { name: "Metrics" }).click();
+  await button(page, "Analyze").click();
   await expect(call(page, payment)).not.toHaveAccessibleName(/\bms\b/);
   await button(page, "Reset route").click();
   await expect(call(page, payment)).toBeHidden();

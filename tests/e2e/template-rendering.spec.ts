@@ -1,4 +1,5 @@
 import { sampleOf } from "../support/sample-size.ts";
+import { answer } from "./support/analysis-pane.ts";
 import { openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -46,7 +47,7 @@ for (const title of sampleOf(titles, 3)) {
   test(`${title} opens at full detail with no overlapping or truncated labels`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
-    await expect(page.getByRole("heading", { name: "Bottlenecks", exact: true })).toBeVisible();
+    await expect(answer(page)).toContainText("Handles");
     await expect(page.getByRole("region", { name: "Canvas" })).toHaveAttribute("data-size", "whole");
     await expect.poll(() => page.evaluate(findLayoutProblems)).toEqual([]);
   });

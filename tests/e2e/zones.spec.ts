@@ -17,6 +17,7 @@ test("spreads a design over three zones and shows a zone outage in five actions"
   // Two of three nodes remain, which raises 83% to 125%.
   const rows = blastRadius.getByRole("row", { name: /^AZ [abc].*125%.*Elasticsearch/ });
   await expect(rows).toHaveCount(3, { timeout: 30_000 });
+  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/3 nodes, 3 zones/);
   await rows.first().click();
   await expect.poll(() => utilization(page, "Elasticsearch"), { timeout: 30_000 }).toBeCloseTo(125, 0);
   await blastRadius.getByRole("button", { name: "Outage details" }).click();
@@ -38,7 +39,7 @@ test("simulates and saves the outage of a zone that isn't drawn", { tag: "@prove
   await blastRadius.getByRole("row", { name: /^Zone 1/ }).click({ timeout: 30_000 });
   await blastRadius.getByRole("button", { name: "Save" }).click();
   await expect(blastRadius.getByLabel("Question name")).toHaveAttribute("placeholder", /^Zone 1 is down/);
-  await blastRadius.getByRole("button", { name: "Play on the canvas" }).click();
-  await expect(page.getByRole("button", { name: "Inject failure" })).toBeVisible();
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
+  await expect(page.getByRole("button", { name: /^Pause/ })).toBeVisible();
   await expect(componentNode(page, "Queue")).toContainText(/down/i, { timeout: 30_000 });
 });

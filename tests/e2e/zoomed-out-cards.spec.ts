@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { componentNodes, coveredComponents, wheelZoomTo } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
-import { componentNode, dropFile, openHome } from "./support/editor.ts";
+import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -10,9 +10,37 @@ test("a 29-component design shows its names, status, and steps in its stored lay
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
-  const tag = componentNode(page, "Elasticsearch").locator("[data-tag]");
-  await expect(tag).toHaveText("Bottleneck", { timeout: 30_000 });
+  const busyNumbers = componentNode(page, "Elasticsearch").locator("[data-numbers]");
+  await expect(busyNumbers).toContainText("83%", { timeout: 30_000 });
+  await expect(busyNumbers).toBeVisible();
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
+
+  await test.step("a healthy card shows numbers on hover, on focus, and with the setting", async () => {
+    const card = componentNode(page, "Order service");
+    const [numbers, name] = [card.locator("[data-numbers]"), card.locator("[data-name]")];
+    const labels = page.locator("[data-label-of]").filter({ hasText: /\/s/ });
+    await expect(numbers).toBeHidden();
+    await expect(page.locator("[data-tag]")).toHaveCount(0);
+    const nameBox = await name.boundingBox();
+    await card.hover();
+    await expect(numbers).toBeVisible();
+    expect(await name.boundingBox()).toEqual(nameBox);
+    await wheelZoomTo(page, 0.46);
+    await page.mouse.move(0, 0);
+    await card.press("Tab");
+    await expect(labels).toHaveCount(1);
+    await expect(numbers).toBeHidden();
+    await page.keyboard.press("Shift+Tab");
+    await expect(numbers).toBeVisible();
+
+    await runCommand(page, "Show all numbers");
+    await page.reload();
+    await expect(numbers).toBeVisible({ timeout: 30_000 });
+    await expect(labels.first()).toBeVisible();
+    await runCommand(page, "Show all numbers");
+    await expect(numbers).toBeHidden();
+    await page.keyboard.press("Shift+1");
+  });
 
   await test.step("nothing covers a group's rename field", async () => {
     await page.locator(".react-flow").getByText("us-east-1", { exact: true }).dblclick();
@@ -28,12 +56,14 @@ test("a 29-component design shows its names, status, and steps in its stored lay
     .click();
   const step = componentNode(page, "Order service").locator("[data-step]");
   await expect(step).toHaveText(/^\d+$/);
+  const addedLatency = /adds (.+) to the mean/.exec((await step.getAttribute("aria-label")) ?? "")?.[1];
+  await expect(componentNode(page, "Order service").locator("[data-step-numbers]")).toHaveText(`60/s +${addedLatency}`);
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 
   await wheelZoomTo(page, 0.23);
   await expect.poll(() => legibleNames(page, 6)).toHaveLength(29);
   await expect(step).toBeVisible();
-  await expect(tag).toHaveText("Bottleneck");
+  await expect(busyNumbers).toBeVisible();
 });
 
 test("zoom to fit shows a design that is too wide for the minimum zoom", async ({ page }) => {

@@ -3,7 +3,6 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { cardAppearance } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
-import { countBadge } from "#src/core/appearance/node-appearance.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
@@ -121,16 +120,5 @@ describe("displayed utilization", () => {
     });
     const risk = fullReportAt(analysis, catalog, 1).risks.find(({ rule }) => rule === "cache.down");
     expect(risk?.impact).toMatch(/to 16,000\sreq\/s, or 16× its capacity/);
-  });
-});
-
-describe("count badges", () => {
-  it("tells auto-sized counts and shards from set counts on a card", () => {
-    const { nodes } = sketchFrom("users -> web x3 -> api -> postgres (2 shards)");
-    const badges = [...nodes.values()].map((node) => {
-      const kind = catalog.get(node.kind);
-      return kind && countBadge(node, kind, 9);
-    });
-    expect(badges).toEqual(["", "×3", "×9 auto", "2 shards"]);
   });
 });

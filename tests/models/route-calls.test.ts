@@ -151,9 +151,9 @@ it("marks an inherited write and an inferred cache miss in the sequence", () => 
   const chipsOf = (options: string): readonly string[] => {
     const design = typed("prices -> redis, mysql", `app -> api -> prices${options}`, "writes");
     const { rows } = layoutSequence(design, sequenceOf(design), { showMetrics: false, isEditable: true });
-    return rows.flatMap(({ chips }) => chips.map(({ text, guessedEdge }) => (guessedEdge ? `${text}?` : text)));
+    return rows.flatMap(({ chips }) => chips.map(({ text }) => text));
   };
-  expect(["", ": as write", ": as read"].map(chipsOf)).toEqual([["assumed write"], [], ["on cache miss?"]]);
+  expect(["", ": as write", ": as read"].map(chipsOf)).toEqual([["assumed write"], [], ["on cache miss"]]);
 });
 
 it("names every journey of a dual write or an outage", () => {

@@ -1,7 +1,7 @@
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { type CardAppearance, downAppearance, noMetrics, withUtilization } from "./card-appearance.ts";
+import { type CardAppearance, downAppearance, noMetrics, withCaption, withUtilization } from "./card-appearance.ts";
 
 export const isMarkedDown = (mark: AnswerMark | undefined): boolean => mark?.label === "Down";
 
@@ -10,13 +10,12 @@ const roleIcons = { cause: "Overloaded", affected: "Degraded", changed: "Changed
 
 /** Returns a card as a what-if answer marks it. Only a role colors the card, so that it matches the legend. */
 export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): CardAppearance {
-  if (isMarkedDown(mark)) return { ...downAppearance(card), caption: "Down" };
+  if (isMarkedDown(mark)) return withCaption(downAppearance(card), "Down");
   const { role, label, scaledTo } = mark;
   // A blocked component only waits, so its utilization would point to the wrong fix.
   const utilization = label === "Blocked" ? null : mark.utilization;
-  const count = formatCount(scaledTo ?? null);
-  const size = scaledTo !== undefined && { caption: `Scales to ${count}`, countBadge: `×${count}` };
-  const empty = { ...card, ...size, ...noMetrics, isBottleneck: false };
+  const sized = scaledTo === undefined ? card : withCaption(card, `Scales to ${formatCount(scaledTo)}`);
+  const empty = { ...sized, ...noMetrics, isBottleneck: false };
   const loaded = utilization === null ? empty : withUtilization(empty, utilization, utilizationState(utilization));
   if (role === null) return { ...loaded, state: "ok" };
   const state = roleStates[role];

@@ -9,7 +9,6 @@ import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { blastRadiusAppearance } from "./blast-radius-appearance.ts";
 import {
-  barAt,
   type CardAppearance,
   cardAppearance,
   formatCardMetric,
@@ -18,6 +17,7 @@ import {
   tagOf,
 } from "./card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "./card-facts.ts";
+import { shownNumbers } from "./card-numbers.ts";
 import { indexReports } from "./edge-appearance.ts";
 import { liveAppearance } from "./live-appearance.ts";
 import { machineCount, nodeCaption } from "./node-appearance.ts";
@@ -101,35 +101,57 @@ describe("captions", () => {
 
 describe("metrics", () => {
   test.each([
-    [139, "ok", "2 instances | 139 req/s | 70% util | Bottleneck"],
-    [142, "near", "2 instances | 142 req/s | 71% util | Bottleneck"],
+    [139, "ok", "2 instances | 139 req/s | 70% util"],
+    [142, "near", "2 instances | 142 req/s | 71% util"],
     [300, "over", "2 instances | 300 req/s | 150% util | Overloaded"],
   ])("at %i of 200 req/s, a service has the state %s", (rate, state, text) => {
     const [, card] = cardsOf(rate, api);
     expect([card?.state, card?.bar?.state, textOf(card)]).toEqual([state, state, text]);
   });
 
-  test("a client shows its journeys, a broker and its consumer show messages, and a provider shows its SLA", () => {
-    const chain = ["queue", "worker", "external-api"].map((kind) => ({ id: kind, kind }));
-    const [source, , queue, worker, provider] = cardsOf(5, { ...api, settings: { capacityPerSecond: 6 } }, ...chain);
+  test("a client shows its journeys, and a broker and its consumer show messages", () => {
+    const chain = ["queue", "worker"].map((kind) => ({ id: kind, kind }));
+    const [source, , queue, worker] = cardsOf(5, { ...api, settings: { capacityPerSecond: 6 } }, ...chain);
     expect(textOf(source)).toBe("Client | 5 req/s | 1 journey");
     expect([queue?.throughput?.label, worker?.throughput?.label]).toEqual(["msg/s", "msg/s"]);
-    expect(textOf(provider)).toBe("Third-party API | 5 req/s | 99.9% SLA");
   });
 
-  test("a provider has a bar only where its SLA is hidden", () => {
-    const [, , provider] = cardsOf(
+  test("a card shows its size or a client's rate, but not that it's a single machine", () => {
+    const cards = cardsOf(50, api, { id: "cache", kind: "cache" }, { id: "db", kind: "relational-database" });
+    expect(cards.map(({ subtitle }) => subtitle)).toEqual(["50 req/s", "2 instances", "80% hit rate", ""]);
+  });
+
+  test.each([
+    [139, ["none", "own", "step"]],
+    [142, ["own", "own", "step"]],
+    [300, ["own", "own", "own"]],
+  ])("at %i of 200 req/s, the numbers at rest, on request, and on a journey are %j", (rate, shown) => {
+    const [, card] = cardsOf(rate, api);
+    expect(
+      card && [shownNumbers(card, false, false), shownNumbers(card, true, false), shownNumbers(card, false, true)],
+    ).toEqual(shown);
+  });
+
+  test("a caller that waits for an overloaded component has no color or tag", () => {
+    const database = { id: "db", kind: "relational-database", settings: { capacityPerSecond: 10 } };
+    const [, , worker, cause] = cardsOf(
       50,
-      { ...api, settings: { capacityPerSecond: 60 } },
-      { id: "pay", kind: "payment-provider" },
+      { id: "queue", kind: "queue" },
+      { id: "worker", kind: "worker", settings: { holdsWorkerWhileWaiting: true } },
+      database,
     );
-    expect(provider && [barAt(provider, "medium"), barAt(provider, "small")?.state]).toEqual([null, "ok"]);
+    expect([worker?.status?.value, worker?.state, worker && tagAppearance(worker), cause?.state]).toEqual([
+      "Blocked",
+      "ok",
+      null,
+      "over",
+    ]);
   });
 
   test.each([
     [8, 8],
     [100, 16],
-  ])("a database with %i shards has %i bars, and the hot shard's is the tallest", (shards, barCount) => {
+  ])("a database with %i shards has %i bars, and the hot shard's is the fullest", (shards, barCount) => {
     const database = (settings: Settings) => ({ id: "db", kind: "relational-database", settings });
     const [, hot] = cardsOf(4000, database({ shards, hotShardShare: 0.5 }));
     const [first, ...others] = hot?.shardBars ?? [];
@@ -173,9 +195,8 @@ test.each([
   [{ role: "affected", label: "Blocked", utilization: 1 }, "near", "Blocked"],
   [{ role: "changed", label: "DynamoDB", utilization: 0.2 }, "ok", "DynamoDB"],
   [{ role: null, label: "80% util", utilization: 0.8 }, "ok", undefined],
-] as const)("a card shows the mark %j at every zoom level", (mark, state, text) => {
+] as const)("a card shows the mark %j", (mark, state, text) => {
   const card = blastRadiusAppearance(sketchAppearance(api, kindOf(api)), { node: api.id, ...mark });
   expect(card.state).toBe(state);
-  for (const level of ["whole", "medium", "small", "tiny"] as const)
-    expect(tagAppearance(card, level)?.text).toBe(text);
+  expect(tagAppearance(card)?.text).toBe(text);
 });

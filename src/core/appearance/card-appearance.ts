@@ -6,11 +6,10 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { type LoadState, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
-import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
-import { hasMetricText, type NodeDetailLevel } from "./card-layout.ts";
-import { chosenMachineOf, countBadge, machineCount, nodeCaption } from "./node-appearance.ts";
+import { chosenMachineOf, machineCount, nodeCaption, zoneSpread } from "./node-appearance.ts";
 import { unnamedProductOf } from "./products-of.ts";
 import { type Bar, hasHotShard, shardBars, utilizationBar } from "./shard-bars.ts";
 import { type CardCategory, cardCategoryOf } from "./tile-shapes.ts";
@@ -30,24 +29,31 @@ export interface CardAppearance {
   readonly name: string;
   /** The product, unless the name already has it. Only its logo is drawn. */
   readonly product?: string | undefined;
+  /** The size and main settings, for screen readers and tooltips. */
   readonly caption: string;
+  /** The line below the name: a client's rate, or the caption without what goes without saying. */
+  readonly subtitle: string;
+  /** Such as "3 zones". Empty unless the model spreads the component's machines. */
+  readonly zones?: string;
   readonly category: CardCategory;
   readonly machineCount: number;
-  /** Replaces the caption if that has no space. */
-  readonly countBadge: string;
   readonly state: LoadState | "down";
   readonly isBottleneck: boolean;
+  /** A client has no bar or numbers below its subtitle. */
+  readonly isSource?: boolean;
+  /** Set if it only waits for an overloaded dependency. */
+  readonly isBlocked?: boolean;
+  /** For a collapsed group, the component that's down, failing, or else the busiest. Empty without metrics. */
+  readonly worstName?: string;
   /** Set for a collapsed group if only some of its components are down. */
   readonly isDegraded?: boolean;
   /** Its role in a what-if answer, which replaces any other tag. */
   readonly mark?: TagAppearance & { readonly role: string };
   readonly throughput: CardMetric | null;
-  /** Utilization, or a metric that says more about this component, such as its SLA or error rate. */
+  /** Utilization, or a metric that says more about this component, such as its error rate. */
   readonly status: CardMetric | null;
   readonly bar: Bar | null;
-  /** A provider's utilization. It appears only on a card without text, where it can't be mistaken for the SLA. */
-  readonly providerBar?: Bar | null;
-  /** If set, the full card shows these and `status` instead of `throughput` and `bar`. */
+  /** If set, the bar is split into these. */
   readonly shardBars: readonly Bar[] | null;
 }
 
@@ -64,22 +70,19 @@ const blockedValue = "Blocked";
 /** The space beside `blockedValue` on a full card. */
 const blockerWidth = 120;
 
-export const noMetrics = { throughput: null, status: null, bar: null, providerBar: null, shardBars: null } as const;
-
-export function barAt({ bar, providerBar = null }: CardAppearance, level: NodeDetailLevel): Bar | null {
-  return hasMetricText(level) ? bar : (bar ?? providerBar);
-}
+export const noMetrics = { throughput: null, status: null, bar: null, shardBars: null, isBlocked: false } as const;
 
 /** Returns a card without metrics. It has a caption only if the design names its machine or sets several. */
 export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardAppearance {
   const count = machineCount(node, kind);
+  const caption = count > 1 || chosenMachineOf(node, kind) ? nodeCaption(node, kind) : "";
   return {
     name: recordName(node),
     product: unnamedProductOf(node, kind),
-    caption: count > 1 || chosenMachineOf(node, kind) ? nodeCaption(node, kind) : "",
+    caption,
+    subtitle: caption,
     category: cardCategoryOf(kind.category),
     machineCount: count,
-    countBadge: countBadge(node, kind),
     state: "ok",
     isBottleneck: false,
     ...noMetrics,
@@ -89,13 +92,18 @@ export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardApp
 export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: CardInputs): CardAppearance {
   const { facts, metrics, reportFacts, isBottleneck = false } = inputs;
   const sized = withoutReplacedStandbys(node, facts.drawnReaders);
+  const caption = cardCaption(sized, kind, inputs);
+  const count = machineCount(sized, kind, metrics?.instances);
+  const zoneCount = zoneSpread(sized, kind, facts.zoneCount, count);
   const card: CardAppearance = {
     name: recordName(node),
     product: unnamedProductOf(node, kind),
-    caption: cardCaption(sized, kind, inputs),
+    caption,
+    subtitle: count > 1 || kind.id === "undecided" ? caption : withoutDefaults(caption),
+    zones: zoneCount > 1 ? formatUnits(zoneCount, "zone") : "",
+    isSource: kind.role === "source",
     category: cardCategoryOf(kind.category),
-    machineCount: machineCount(sized, kind, metrics?.instances),
-    countBadge: countBadge(node, kind, metrics?.instances),
+    machineCount: count,
     state: "ok",
     isBottleneck,
     ...noMetrics,
@@ -104,26 +112,22 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   if (metrics.availability === 0) return downAppearance(card);
   // Utilization counts the requests that an overloaded caller holds back, so the rate does too.
   const throughput = throughputMetric(metrics.demandPerSecond, facts.rateNoun);
-  if (kind.role === "source")
-    return { ...card, throughput, status: { value: "", label: formatUnits(facts.journeyCount, "journey") } };
-  const state = metrics.capacityPerSecond === null ? "ok" : loadStateOf(metrics);
+  if (card.isSource) {
+    const status = { value: "", label: formatUnits(facts.journeyCount, "journey") };
+    return { ...card, subtitle: formatCardMetric(throughput), throughput, status };
+  }
   if (metrics.blockedBy !== undefined) {
     const fullLabel = `by ${inputs.blockerName ?? "a dependency"}`;
     const label = truncateToWidth(fullLabel, { size: 13 }, blockerWidth);
     return {
       ...card,
-      state: "near",
-      status: { value: blockedValue, label, fullLabel, state: "near" },
-      bar: utilizationBar(1, "near"),
+      isBlocked: true,
+      status: { value: blockedValue, label, fullLabel },
+      bar: utilizationBar(1, "ok"),
     };
   }
-  // A provider's capacity is unknown, so its utilization matters only if it limits the design.
-  if (kind.role === "external" && state === "ok" && !isBottleneck) {
-    const providerBar = metrics.capacityPerSecond === null ? null : utilizationBar(metrics.demandUtilization, state);
-    return { ...card, throughput, status: slaMetric(node, kind), providerBar };
-  }
   if (metrics.capacityPerSecond === null) return { ...card, throughput, status: { value: "", label: "no limit" } };
-  const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, state);
+  const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, loadStateOf(metrics));
   const shards = reportFacts?.shards;
   if (shards === undefined || loaded.status === null || !/^[\d,]+ shards/.test(card.caption)) return loaded;
   const prefix = hasHotShard(shards) ? "Hot:" : "Max";
@@ -148,9 +152,14 @@ export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateN
   return { value, label: `${noun}/${period}` };
 }
 
-function slaMetric({ settings }: DesignNode, kind: ComponentKind): CardMetric {
-  const { mtbfHours, mttrMinutes } = kind.reliability(settings);
-  return { value: formatPercent(mtbfHours / (mtbfHours + mttrMinutes / 60)), label: "SLA" };
+/** Keeps the clauses of a single machine's caption that have news: "80% hit rate", but not "1 node" or "Managed". */
+function withoutDefaults(caption: string): string {
+  return joinClauses(...caption.split(", ").filter((clause) => /\d/.test(clause) && !/^1 [a-z]+$/.test(clause)));
+}
+
+/** Replaces both forms of the caption with a change, such as "2 instances down". */
+export function withCaption(card: CardAppearance, caption: string): CardAppearance {
+  return { ...card, caption, subtitle: caption, zones: "" };
 }
 
 function cardCaption(node: DesignNode, kind: ComponentKind, { facts, metrics, reportFacts }: CardInputs): string {
@@ -168,12 +177,12 @@ export function withHitRate(caption: string, hitRatio: number): string {
   return joinClauses(...others, formatHitRate(hitRatio));
 }
 
-export type CardTag = "Bottleneck" | "Overloaded" | "Degraded" | "Down" | "Changed";
+export type CardTag = "Overloaded" | "Degraded" | "Down" | "Changed";
 
-export function tagOf({ state, isBottleneck, isDegraded }: CardAppearance): CardTag | null {
+export function tagOf({ state, isDegraded }: CardAppearance): CardTag | null {
   if (state === "down") return "Down";
   if (state === "over") return "Overloaded";
-  return isDegraded === true ? "Degraded" : isBottleneck ? "Bottleneck" : null;
+  return isDegraded === true ? "Degraded" : null;
 }
 
 export interface TagAppearance {
@@ -182,33 +191,13 @@ export interface TagAppearance {
   readonly state: LoadState;
 }
 
-/** A longer utilization would make the tag much wider than its card. */
-const shortPercentage = /^[\d.]{1,4}%$/;
-
-/** Returns a card's status tag. If the card is too small for metrics, the tag also reports the problems that they show. */
-export function tagAppearance(card: CardAppearance, level: NodeDetailLevel): TagAppearance | null {
+export function tagAppearance(card: CardAppearance): TagAppearance | null {
   if (card.mark !== undefined) return card.mark;
+  // A client has no other space for its error rate.
+  if (card.isSource && card.status?.state === "over")
+    return { icon: "Degraded", text: formatCardMetric(card.status), state: "over" };
   const tag = tagOf(card);
-  const problem = hasMetricText(level) || (tag !== null && tag !== "Bottleneck") ? null : problemTag(card);
-  if (problem !== null || tag === null) return problem;
-  const value = card.status?.value ?? "";
-  const hasValue = level === "small" && tag !== "Degraded" && card.bar !== null && shortPercentage.test(value);
-  const state = tag !== "Bottleneck" ? "over" : card.state === "near" ? "near" : "ok";
-  return { icon: tag, text: hasValue ? `${tag} ${value}` : tag, state };
-}
-
-function problemTag({ status, bar }: CardAppearance): TagAppearance | null {
-  const icon = "Degraded";
-  if (status?.value === blockedValue) return { icon, text: blockedValue, state: "near" };
-  // A status with a state but no bar is an error rate or a count of failed instances.
-  if (status?.state !== undefined && bar === null) return { icon, text: formatCardMetric(status), state: status.state };
-  return null;
-}
-
-/** Returns the one metric of a compact card. Without a bar, that's the throughput unless something is wrong. */
-export function compactMetricOf({ throughput, status, bar }: CardAppearance): CardMetric | null {
-  if (status === null || (bar === null && status.state !== "over" && throughput !== null)) return throughput;
-  return shortMetric(status);
+  return tag && { icon: tag, text: tag, state: "over" };
 }
 
 /** Drops the text that fits only in a full card's own row. */

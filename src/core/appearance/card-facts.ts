@@ -1,11 +1,12 @@
 import { drawnReaders } from "#src/core/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design } from "#src/core/design/document.ts";
+import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { addTo, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo, getOrCreate, mapValues } from "#src/core/util/collections.ts";
 
 /** Facts for a card that depend on the rest of the design. */
 export interface DesignFacts {
@@ -17,9 +18,17 @@ export interface DesignFacts {
   readonly replicationRole: "primary" | "replica" | null;
   /** Drawn replica instances that take the place of standbys. */
   readonly drawnReaders: number;
+  /** The zones that the component, its primary, its region, or the design sets. */
+  readonly zoneCount: number | null;
 }
 
-const defaultFacts: DesignFacts = { journeyCount: 0, rateNoun: "req", replicationRole: null, drawnReaders: 0 };
+const defaultFacts: DesignFacts = {
+  journeyCount: 0,
+  rateNoun: "req",
+  replicationRole: null,
+  drawnReaders: 0,
+  zoneCount: null,
+};
 const factsByDesign = new WeakMap<Design, ReadonlyMap<string, DesignFacts>>();
 const internedFacts = new Map<string, DesignFacts>();
 
@@ -36,27 +45,30 @@ function collectDesignFacts(design: Design, catalog: Catalog): ReadonlyMap<strin
   for (const { source } of journeys.values()) addTo(journeyCounts, source, 1);
   const hasOnlyBrokerCallers = new Map<string, boolean>();
   const replicationRoles = new Map<string, "primary" | "replica">();
+  const zonesOfPrimary = new Map<string, unknown>();
   for (const edge of edges.values()) {
     const { source, target, drawnOnly } = edge;
     if (drawnOnly === true) continue;
     hasOnlyBrokerCallers.set(target, roleOf(source) === "broker" && hasOnlyBrokerCallers.get(target) !== false);
     if (edgeSettingsOf(edge).mode !== "replication" && roleOf(target) !== "replica") continue;
+    zonesOfPrimary.set(target, nodes.get(source)?.settings?.["zones"]);
     replicationRoles.set(source, "primary");
     if (!replicationRoles.has(target)) replicationRoles.set(target, "replica");
   }
-  const factsOf = (id: string): DesignFacts => {
+  const factsOf = (node: DesignNode): DesignFacts => {
+    const { id, settings } = node;
     const isConsumer = roleOf(id) === "server" && hasOnlyBrokerCallers.get(id) === true;
     const facts: DesignFacts = {
       journeyCount: journeyCounts.get(id) ?? 0,
       rateNoun: isConsumer || roleOf(id) === "broker" ? "msg" : "req",
       replicationRole: replicationRoles.get(id) ?? null,
       drawnReaders: drawnReaders(design, catalog, id),
+      zoneCount: zoneCountOf(design, node, settings?.["zones"] ?? zonesOfPrimary.get(id)),
     };
     const key = Object.values(facts).join();
-    if (!internedFacts.has(key)) internedFacts.set(key, facts);
-    return internedFacts.get(key) ?? facts;
+    return getOrCreate(internedFacts, key, () => facts);
   };
-  return new Map([...nodes.keys()].map((id) => [id, factsOf(id)]));
+  return mapValues(nodes, factsOf);
 }
 
 /** Facts for a card that only the full report has. */

@@ -11,16 +11,13 @@ const circle = "M12 2a10 10 0 1 0 0 20a10 10 0 1 0 0-20Z";
 const circleAlert: CardIcon = { outline: circle, mark: "M12 7.5v5M12 16.4v.1" };
 const triangleAlert: CardIcon = { outline: "M12 3 22.5 21h-21Z", mark: "M12 10v4M12 17.6v.1" };
 
-/** Each severity differs in shape or fill, so that color isn't the only indicator. */
-export const riskIcons: Readonly<Record<Risk["severity"], CardIcon & { readonly isFilled: boolean }>> = {
-  critical: { outline: "M8 2h8l6 6v8l-6 6H8l-6-6V8Z", mark: circleAlert.mark, isFilled: true },
-  high: { ...triangleAlert, isFilled: true },
-  medium: { ...triangleAlert, isFilled: false },
-  low: { ...circleAlert, isFilled: false },
+/** Only high and critical risks have an icon. They differ in shape, so that color isn't the only indicator. */
+export const riskIcons: Readonly<Partial<Record<Risk["severity"], CardIcon>>> = {
+  critical: { outline: "M8 2h8l6 6v8l-6 6H8l-6-6V8Z", mark: circleAlert.mark },
+  high: triangleAlert,
 };
 
 export const tagIcons: Readonly<Record<CardTag, CardIcon>> = {
-  Bottleneck: { outline: "M2.5 3.5h19L14 12.5V21l-4-2v-6.5Z", mark: "" },
   Overloaded: circleAlert,
   Degraded: triangleAlert,
   Changed: { outline: "M20 7H4l4-4", mark: "M4 17h16l-4 4" },

@@ -6,17 +6,15 @@ import {
   cardScales,
   detailLevelAt,
   detailLevels,
-  fitCaption,
+  layoutCaption,
   layoutName,
   legibleZoomOf,
   type NameOptions,
   nameLeft,
 } from "./card-layout.ts";
 
-const full: NameOptions = { level: "whole", isSketch: false, hasRisk: false };
-const variants = detailLevels.flatMap((level) =>
-  [false, true].map((isSketch): NameOptions => ({ level, isSketch, hasRisk: !isSketch })),
-);
+const full: NameOptions = { level: "whole", isSketch: false };
+const variants = detailLevels.flatMap((level) => [false, true].map((isSketch): NameOptions => ({ level, isSketch })));
 
 test.each([
   ["Redirect API", ["Redirect API"]],
@@ -92,9 +90,9 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
 
 test.each([
   ["64 shards × 2 replicas", "64 shards × 2 replicas"],
-  ["1 primary, 2 replicas, 1 standby", "1 primary, 2 replicas"],
+  ["1 primary, 2 replicas, 1 standby", "2 replicas, 1 standby"],
   ["1,024 shards × 15 replicas", "1,024 shards"],
   ["Client", ""],
 ])("fits the caption %j as %j under the name Client", (caption, expected) => {
-  expect(fitCaption(caption, layoutName("Client", full), full)).toBe(expected);
+  expect(layoutCaption({ subtitle: caption }, layoutName("Client", full), full)[0]).toBe(expected);
 });

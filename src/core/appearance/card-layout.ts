@@ -3,8 +3,8 @@ import { breakPolicies, truncateToWidth, wrapParagraph } from "#src/core/design/
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 
 /**
- * A card's levels of detail, from the largest on screen to the smallest. "whole" has all metrics, "medium" has one,
- * and "small" has only the utilization bar. "least" and "tiny" also drop the icon.
+ * A card's levels of detail, from the largest on screen to the smallest. "whole" and "medium" have a size and a row
+ * for numbers. From "small", numbers take the bar's place. "least" and "tiny" also drop the icon.
  */
 export const detailLevels = ["whole", "medium", "small", "least", "tiny"] as const;
 export type NodeDetailLevel = (typeof detailLevels)[number];
@@ -13,14 +13,14 @@ interface CardScale {
   readonly minZoom: number;
   /** For metrics, tags, and badges, in canvas units. */
   readonly fontSize: number;
-  /** The height of the tinted area with the name, in canvas units. */
+  /** The height of the area with the name, in canvas units. */
   readonly headerHeight: number;
 }
 
 /** Keep these in sync with the card's CSS. Below the last zoom, names are under 6 px and can't be read. */
 export const cardScales: Readonly<Record<NodeDetailLevel, CardScale>> = {
-  whole: { minZoom: 0.85, fontSize: 13, headerHeight: 43 },
-  medium: { minZoom: 0.65, fontSize: 17, headerHeight: 45 },
+  whole: { minZoom: 0.85, fontSize: 13, headerHeight: 49 },
+  medium: { minZoom: 0.65, fontSize: 17, headerHeight: 47 },
   small: { minZoom: 0.47, fontSize: 22, headerHeight: 58 },
   least: { minZoom: 0.385, fontSize: 26, headerHeight: 60 },
   tiny: { minZoom: 0.2, fontSize: 26, headerHeight: 62 },
@@ -58,9 +58,6 @@ interface NameStyle {
 export const nameLeft = { besideTile: 51, alone: 7 } as const;
 /** `textWidth` overestimates by 3%, so a name ends about 5 units before this. */
 const nameRight = { besideTile: 189, alone: 194 } as const;
-/** The risk icon of a full card is beside the first line of the name, or the first two of three. */
-const riskIconWidth = 17;
-export const captionFontSize = 13;
 /** `textWidth` overestimates by 3%, so a caption of this width ends inside the card. */
 const captionWidth = 145;
 
@@ -90,7 +87,7 @@ function stylesOf(level: NodeDetailLevel, isSketch: boolean): NameStyles {
       return isSketch
         ? [[withTile(18, 2), withTile(16, 2), withTile(14.2, 3), withTile(13, 3)], [withTile(11, 4)]]
         : [
-            [withTile(14.2, 1), withTile(13, 1), withTile(14.2, 2), withTile(13, 2)],
+            [withTile(15, 1), withTile(14.2, 1), withTile(13, 1), withTile(14.2, 2), withTile(13, 2)],
             [withTile(12, 2), withTile(11, 3)],
           ];
     case "medium":
@@ -107,7 +104,6 @@ function stylesOf(level: NodeDetailLevel, isSketch: boolean): NameStyles {
 export interface NameOptions {
   readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
-  readonly hasRisk: boolean;
 }
 
 const layouts = new GenerationalCache<NameLayout>(4000);
@@ -116,10 +112,9 @@ const layouts = new GenerationalCache<NameLayout>(4000);
  * Fits a name on a card. It breaks between words, or else at the hyphens and capitals of an identifier, but never
  * inside a word. If no style fits, it truncates the end, and any word that is wider than the card.
  */
-export function layoutName(name: string, { level, isSketch, hasRisk }: NameOptions): NameLayout {
-  const inset = hasRisk && level === "whole" ? riskIconWidth : 0;
-  return layouts.getOrCreate(`${level} ${isSketch} ${inset} ${name}`, () =>
-    fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), stylesOf(level, isSketch), inset, nameHeightOf(level, isSketch)),
+export function layoutName(name: string, { level, isSketch }: NameOptions): NameLayout {
+  return layouts.getOrCreate(`${level} ${isSketch} ${name}`, () =>
+    fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), stylesOf(level, isSketch), nameHeightOf(level, isSketch)),
   );
 }
 
@@ -133,7 +128,7 @@ const minLegibleFontSize = 10;
 export function legibleZoomOf(name: string): number {
   let lowest = cardScales.whole.minZoom;
   for (const level of detailLevels.slice(1)) {
-    const { fontSize, isTruncated } = layoutName(name, { level, isSketch: false, hasRisk: false });
+    const { fontSize, isTruncated } = layoutName(name, { level, isSketch: false });
     if (isTruncated) break;
     const zoom = minLegibleFontSize / fontSize;
     if (zoom > cardScales[level].minZoom) return Math.min(lowest, zoom);
@@ -142,17 +137,16 @@ export function legibleZoomOf(name: string): number {
   return lowest;
 }
 
-function fitName(name: string, groups: NameStyles, riskInset: number, height: number): NameLayout {
-  const widthOf = ({ hasTile, maxLines }: NameStyle, line: number): number =>
-    (hasTile ? nameRight.besideTile - nameLeft.besideTile : nameRight.alone - nameLeft.alone) -
-    (line < (maxLines > 2 ? 2 : 1) ? riskInset : 0);
+function fitName(name: string, groups: NameStyles, height: number): NameLayout {
+  const widthOf = ({ hasTile }: NameStyle): number =>
+    hasTile ? nameRight.besideTile - nameLeft.besideTile : nameRight.alone - nameLeft.alone;
   const fontOf = ({ fontSize }: NameStyle) => ({ size: fontSize, weight: 600 }) as const;
   let last = { style: withTile(0, 1), lines: [name] as readonly string[] };
   for (const group of groups) {
     for (const policy of [breakPolicies.atBlanks, breakPolicies.atSigns]) {
       for (const style of group) {
-        const lines = wrapParagraph(name, fontOf(style), (line) => widthOf(style, line), policy);
-        const fits = lines.every((text, line) => textWidth(text, style.fontSize, 600) <= widthOf(style, line));
+        const lines = wrapParagraph(name, fontOf(style), () => widthOf(style), policy);
+        const fits = lines.every((text) => textWidth(text, style.fontSize, 600) <= widthOf(style));
         if (fits && lines.length <= style.maxLines) return toLayout(lines, style, height, false);
         last = { style, lines };
       }
@@ -161,7 +155,7 @@ function fitName(name: string, groups: NameStyles, riskInset: number, height: nu
   const { style, lines } = last;
   const kept = lines.slice(0, Math.min(style.maxLines, lines.length) - 1);
   const rest = kept.reduce((text, line) => text.slice(line.length).trimStart(), name);
-  const truncated = [...kept, rest].map((text, line) => truncateToWidth(text, fontOf(style), widthOf(style, line)));
+  const truncated = [...kept, rest].map((text) => truncateToWidth(text, fontOf(style), widthOf(style)));
   return toLayout(truncated, style, height, true);
 }
 
@@ -175,19 +169,42 @@ function toLayout(
   return { lines, fontSize, lineHeight, hasTile, isTruncated };
 }
 
-/**
- * Returns the part of a caption that a card shows below its name, by dropping clauses from the end. It's empty if the
- * name leaves no space or says the same.
- */
-export function fitCaption(caption: string, name: NameLayout, { level, isSketch }: NameOptions): string {
-  const hasSpace = isSketch ? level === "whole" && name.lines.length < 4 : level === "whole" && name.lines.length === 1;
-  if (!hasSpace || caption.toLowerCase() === name.lines.join(" ").toLowerCase()) return "";
+interface CaptionSource {
+  readonly subtitle: string;
+  readonly zones?: string | undefined;
+  readonly isSource?: boolean | undefined;
+}
+
+/** Returns the line that's centered with the name, and the line that shares its space with the card's numbers. */
+export function layoutCaption(
+  { subtitle, zones = "", isSource }: CaptionSource,
+  { lines }: NameLayout,
+  { level, isSketch }: NameOptions,
+): readonly [string, string] {
+  const { fontSize } = cardScales[level];
+  const isLegible = hasMetricText(level) || (isSource && level === "small");
+  const repeatsName = subtitle.toLowerCase() === lines.join(" ").toLowerCase();
+  if (!isLegible || repeatsName) return ["", ""];
+  const size = fitCaption(subtitle, fontSize);
+  if (isSketch || isSource) return [lines.length < (level === "whole" ? 4 : 3) ? size : "", ""];
+  if (zones === "") return lines.length === 1 ? [size, ""] : ["", size];
+  const fits = (text: string): boolean => textWidth(text, fontSize) <= captionWidth;
+  if (lines.length === 1) return fits(`${size}, ${zones}`) ? [`${size}, ${zones}`, ""] : [size, zones];
+  const both = `${size.split(", ")[0]}, ${zones}`;
+  return ["", fits(both) ? both : zones];
+}
+
+/** Drops clauses from the end of a caption until it fits on one line. */
+export function fitCaption(caption: string, fontSize: number): string {
   // Azure's prefix would leave no space for the size.
   const clauses = caption.replace("Standard_", "").split(/(?=, )|(?<=\D)(?= × )/);
-  while (clauses.length > 1 && textWidth(clauses.join(""), captionFontSize) > captionWidth) clauses.pop();
+  // "2 replicas" implies the primary, but not the other way around.
+  if (caption.startsWith("1 primary, ") && textWidth(caption, fontSize) > captionWidth)
+    return fitCaption(caption.replace("1 primary, ", ""), fontSize);
+  while (clauses.length > 1 && textWidth(clauses.join(""), fontSize) > captionWidth) clauses.pop();
   const text = clauses.join("");
-  // An instance type's size says more than the name of its service.
-  const isTooWide = textWidth(text, captionFontSize) > captionWidth;
-  const shortened = isTooWide ? text.replace(/(?<=× )(db|cache|kafka|mq|ml)\.|\.search$/, "") : text;
-  return truncateToWidth(shortened, { size: captionFontSize }, captionWidth);
+  // An instance type's size says more than the name of its service, and a rate needs no noun.
+  const isTooWide = textWidth(text, fontSize) > captionWidth;
+  const shortened = isTooWide ? text.replace(/(?<=× )(db|cache|kafka|mq|ml)\.|\.search$| req(?=\/)/, "") : text;
+  return truncateToWidth(shortened, { size: fontSize }, captionWidth);
 }

@@ -12,7 +12,7 @@ test.each<[boolean, Settings, string]>([
 ])("with hasWrites %s and the settings %j, a connection behind a cache reads %j", (hasWrites, settings, label) => {
   const edge = { id: "api-db", source: "api", target: "db", settings };
   const report = { mode: "synchronous", condition: "miss of cache" } as EdgeReport;
-  const options = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false, hasWrites };
+  const options = { hasMetrics: true, isQuiet: true, hitRatio: null, isCut: false, hasWrites };
   expect(edgeTextOf(emptyDesign(), edge, report, options).label).toBe(label);
 });
 
@@ -28,7 +28,7 @@ test.each([
   [": as read", false],
 ])("a connection is batched only if its route %j writes", (call, isBatched) => {
   const design = billing(": batch 1000", call);
-  const options = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false, hasWrites: true };
+  const options = { hasMetrics: true, isQuiet: true, hitRatio: null, isCut: false, hasWrites: true };
   const labels = [...design.edges.values()].map((edge) => edgeTextOf(design, edge, undefined, options).label);
   expect(labels.join().includes("batched")).toBe(isBatched);
   expect([...billing("", call).edges.values()].some(({ settings }) => settings?.["batch"])).toBe(isBatched);

@@ -10,15 +10,15 @@ import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { edgeLabelOf, withHitRatio } from "./edge-appearance.ts";
 
 export interface EdgeText {
-  /** The guessed values, which appear in a clickable chip. */
-  readonly chip: string;
+  /** The guessed values, which a quiet connection shows only on hover, focus, or selection. */
+  readonly guess: string;
   readonly label: string;
 }
 
 export interface EdgeTextOptions {
   readonly hasMetrics: boolean;
   /** If false, guessed values are part of the label. */
-  readonly hasChips: boolean;
+  readonly isQuiet: boolean;
   /** See `disturbedHitRatio`. */
   readonly hitRatio: number | null;
   readonly isCut: boolean;
@@ -69,11 +69,12 @@ export function edgeTextOf(
   design: Design,
   edge: DesignEdge,
   report: EdgeReport | undefined,
-  { hasMetrics, hasChips, hitRatio, isCut, hasWrites = false }: EdgeTextOptions,
+  { hasMetrics, isQuiet, hitRatio, isCut, hasWrites = false }: EdgeTextOptions,
 ): EdgeText {
-  if (isCut) return { chip: "", label: "partitioned" };
-  if (!hasMetrics) return { chip: "", label: edge.name ?? "" };
-  const guesses = hasChips ? guessedTraffic(design, edge, report) : [];
+  if (isCut) return { guess: "", label: "partitioned" };
+  if (!hasMetrics) return { guess: "", label: edge.name ?? "" };
+  // A failure that changes the hit ratio is news, even on a guessed connection.
+  const guesses = isQuiet && hitRatio === null ? guessedTraffic(design, edge, report) : [];
   const routed = routedEdgeOf(design, edge).edge;
   const isUnused = isUnusedEdge(design, edge, report);
   const label =
@@ -85,12 +86,12 @@ export function edgeTextOf(
           (id) => kindOfNode(design, catalog, id),
           guesses.some(({ key }) => key === "condition") ? undefined : report,
         );
-  const chip = formatGuessedTraffic(design, guesses).replaceAll("\n", " ");
+  const guess = formatGuessedTraffic(design, guesses).replaceAll("\n", " ");
   const isAlwaysCalled =
-    /on cache (miss|hit)/.test(chip + label) &&
+    /on cache (miss|hit)/.test(guess + label) &&
     (hasWrites === "any" ? carriesWrites(design, edge) : hasWrites) &&
     !dependsOnCacheForWrites(design, routed);
   const adjust = (text: string): string =>
     withHitRatio(isAlwaysCalled ? text.replace(/on cache (miss|hit)/, "on write or $1") : text, hitRatio);
-  return { chip: adjust(chip), label: adjust(label) };
+  return { guess: adjust(guess), label: adjust(label) };
 }

@@ -5,7 +5,7 @@ import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.t
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { addTo, ascending, maxBy, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatRateOf } from "#src/core/util/format.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
 import type { EdgeState } from "./edge-appearance.ts";
@@ -23,8 +23,6 @@ export interface GroupContent {
 export interface GroupAppearance {
   /** `throughput` is the traffic that enters the group. `status` and `bar` are those of `worstName`. */
   readonly card: CardAppearance;
-  /** The component that's down, failing, or else the busiest. Empty without metrics. */
-  readonly worstName: string;
   /** The largest categories, in the order of the legend. */
   readonly contents: readonly GroupContent[];
   /** Counts every component type, such as "Service ×4, Cache ×1". */
@@ -67,16 +65,18 @@ export function groupAppearance(
     label: "down",
     state: "over",
   };
+  const caption = total === 0 ? "Empty group" : formatUnits(total, "component");
   const kinds = countBy(components, ({ kind }) => kind);
   const categories = Object.keys(tileShapes);
   return {
     card: {
       ...noMetrics,
       name: group.name ?? catalog.get(group.kind)?.title ?? group.id,
-      caption: total === 0 ? "Empty group" : formatUnits(total, "component"),
+      caption,
+      subtitle: caption,
       category: "platform",
       machineCount: total,
-      countBadge: total > 1 ? `×${formatCount(total)}` : "",
+      worstName: isDown ? "" : (worst?.card.name ?? ""),
       state: isDown ? "down" : (loadState ?? (isDegraded ? "near" : "ok")),
       isBottleneck: components.some(({ card }) => card.isBottleneck),
       isDegraded,
@@ -84,7 +84,6 @@ export function groupAppearance(
       status: downCount > 0 ? downStatus : worst?.card.status ? shortMetric(worst.card.status) : null,
       bar: worst?.card.bar ?? null,
     },
-    worstName: isDown ? "" : (worst?.card.name ?? ""),
     contents: countBy(components, ({ card }) => card.category)
       .slice(0, maxContents)
       .map(([category, count]) => {
@@ -134,7 +133,7 @@ export function enteringRate(
   return null;
 }
 
-function totalRate(edges: readonly DesignEdge[], rateOf: RateOf): number | null {
+export function totalRate(edges: readonly DesignEdge[], rateOf: RateOf): number | null {
   const rates = edges.flatMap(({ id, drawnOnly }) => (drawnOnly === true ? [] : (rateOf(id) ?? [])));
   return rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate);
 }
@@ -143,15 +142,8 @@ function rateNounOf(design: Design, catalog: Catalog, edges: readonly DesignEdge
   return edges.every(({ target }) => designFactsOf(design, catalog, target).rateNoun === "msg") ? "msg" : "req";
 }
 
-/** Labels a connection to a card with the summed rate. Without rates, it says what the line stands for. */
-export function mergedEdgeLabel(
-  design: Design,
-  catalog: Catalog,
-  edges: readonly DesignEdge[],
-  rateOf: RateOf,
-): string {
-  const rate = totalRate(edges, rateOf);
-  if (rate !== null) return formatRateOf(rate, rateNounOf(design, catalog, edges));
+/** Says what a line to a collapsed group stands for. */
+export function mergedEdgeLabel(edges: readonly DesignEdge[]): string {
   return edges.length > 1 ? formatUnits(edges.length, "connection") : (edges[0]?.name ?? "");
 }
 

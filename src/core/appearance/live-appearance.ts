@@ -6,8 +6,10 @@ import {
   type CardAppearance,
   type CardMetric,
   downAppearance,
+  formatCardMetric,
   noMetrics,
   throughputMetric,
+  withCaption,
   withHitRate,
   withUtilization,
 } from "./card-appearance.ts";
@@ -30,23 +32,28 @@ export function liveAppearance(
   if (live.isDown) {
     const seconds = live.downForSeconds ?? 0;
     const caption = seconds === 0 ? "Down" : `Down for ${formatDurationMs(1000 * seconds)}`;
-    return { ...downAppearance(card), caption, throughput: throughputMetric(0, noun), status: downMetric(live) };
+    return {
+      ...withCaption(downAppearance(card), caption),
+      throughput: throughputMetric(0, noun),
+      status: downMetric(live),
+    };
   }
+  const throughput = throughputMetric(live.arrivalsPerSecond, noun);
   const base: CardAppearance = {
     ...card,
     ...noMetrics,
     state: "ok",
     caption: liveCaption(card.caption, live),
-    throughput: throughputMetric(live.arrivalsPerSecond, noun),
+    subtitle: card.isSource ? formatCardMetric(throughput) : liveCaption(card.subtitle, live),
+    throughput,
   };
   const state = utilizationState(offeredUtilization ?? 0);
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(errorRate, { digits: 2 }), label: "errors", state: "over" } };
-  const hasOtherStatus = card.status !== null && card.bar === null;
-  if (offeredUtilization === null) return { ...base, status: hasOtherStatus ? card.status : null };
+  if (offeredUtilization === null) return { ...base, status: card.bar === null ? card.status : null };
+  // Threads that wait for an overloaded dependency also count as busy.
+  if (state === "over" && card.isBlocked && !card.isBottleneck) return card;
   const loaded = withUtilization(base, offeredUtilization, state);
-  if (hasOtherStatus && state === "ok")
-    return { ...base, status: card.status, providerBar: card.providerBar ? loaded.bar : null };
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };
   return { ...loaded, status, shardBars: liveShardBars(shards, live) };

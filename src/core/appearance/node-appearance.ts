@@ -2,11 +2,12 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts";
 import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import { withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
+import { runsInZones } from "#src/core/compile/resolve/zone-placement.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { assumedMachineOf } from "#src/core/design/guesses.ts";
-import { capitalize, formatCount, formatNumber, inSentence } from "#src/core/util/format.ts";
+import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { unnamedProductOf } from "./products-of.ts";
 
 /**
@@ -82,13 +83,18 @@ export function machineCount(node: DesignNode, kind: ComponentKind, instances: n
   return (count("shards") ?? 1) * (active + (count("replicasPerShard") ?? 0) + (count("standbys") ?? 0));
 }
 
-/** Returns the size for a card that has no space for its caption: "×3", "×9 auto", or "2 shards". Empty for one machine. */
-export function countBadge(node: DesignNode, kind: ComponentKind, instances: number | null = null): string {
-  const count = machineCount(node, kind, instances);
-  if (count === 1) return "";
-  if (isAutoSized(node, kind)) return `×${formatCount(count)} auto`;
-  // Shards aren't spares for each other, so "×" would overstate the redundancy.
-  return /^[\d,]+ shards/.exec(kind.caption(node.settings))?.[0] ?? `×${formatCount(count)}`;
+/** Returns how many of its `zoneCount` zones have one of a component's machines. A managed service counts as one. */
+export function zoneSpread(node: DesignNode, kind: ComponentKind, zoneCount: number | null, machines: number): number {
+  if (zoneCount === null) return 1;
+  const rawSettings = node.settings ?? {};
+  const configured = {
+    node,
+    kind,
+    rawSettings,
+    settings: kind.resolve(rawSettings),
+    serving: kind.serving(rawSettings),
+  };
+  return runsInZones(configured) ? Math.min(zoneCount, machines) : 1;
 }
 
 /** Returns the number of sheets behind the card of a component with this many machines. */

@@ -54,8 +54,3 @@ function loadsOf(shards: readonly ShardReport[]): readonly (number | null)[] {
     new Array<number | null>(count).fill(utilization === null ? null : Math.max(utilization, replicaUtilization ?? 0)),
   );
 }
-
-/** Returns the width of each bar. Bars are 2 units apart. */
-export function shardBarWidth(barCount: number): number {
-  return barCount <= 4 ? 10 : barCount <= 9 ? 6 : barCount <= 12 ? 4 : 2.75;
-}

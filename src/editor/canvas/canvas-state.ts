@@ -1,8 +1,8 @@
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import type { ChipShape } from "#src/core/design/geometry/chip-shapes.ts";
 import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import type { Guide } from "./alignment.ts";
 import type { Detail, ScreenSize } from "./detail-levels.ts";
@@ -56,7 +56,7 @@ export interface CanvasState {
   readonly expansion: Expansion | null;
   readonly routes: Routes;
   /** Edge label positions, computed by `syncEdgeLabels`. */
-  readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
+  readonly labels: ReadonlyMap<string, LabelPlacement<LabelShape>>;
   /** Horizontal offsets that move container titles away from crossing edges, computed by `syncContainerTitles`. */
   readonly titleShifts: ReadonlyMap<string, number>;
   readonly detail: Detail;
@@ -75,6 +75,8 @@ export interface CanvasState {
   readonly databaseDrop: { readonly id: string; readonly label: string } | null;
   /** Edges that have keyboard focus or are about to get it. They always keep their own DOM element. */
   readonly keyboardEdges: readonly string[];
+  /** The edge that shows its rate because it has keyboard focus. */
+  readonly focusedEdge: string | null;
   readonly guides: readonly Guide[];
   readonly connection: PendingConnection | null;
   readonly renaming: string | null;
@@ -112,6 +114,7 @@ export const emptyCanvas: CanvasState = {
   insertInto: null,
   databaseDrop: null,
   keyboardEdges: [],
+  focusedEdge: null,
   guides: [],
   connection: null,
   renaming: null,

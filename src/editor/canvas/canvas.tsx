@@ -34,7 +34,6 @@ import { InkHost } from "./ink/ink-host.tsx";
 import { useClipboardKeys } from "./insert/clipboard.ts";
 import { EmptyHint } from "./insert/empty-hint.tsx";
 import { PlacementPreview } from "./insert/placement-preview.tsx";
-import { HandledByDialog } from "./journey/handled-by-dialog.tsx";
 import { useJourneyActions } from "./journey/use-journey-actions.ts";
 import { useCanvasActions } from "./keyboard/canvas-actions.ts";
 import { useCanvasKeys, useSpaceHeld } from "./keyboard/canvas-keys.ts";
@@ -137,7 +136,6 @@ function CanvasContent({ Overlay }: CanvasProps) {
         )}
         <PlacementPreview />
         <CanvasMenus />
-        <HandledByDialog />
         <ArrangeMenu />
         <Announcer />
       </section>

@@ -5,7 +5,7 @@ import { sizeAt, textLevelOf } from "./detail-levels.ts";
 
 function fontSizeAt(name: string, percent: number, isSketch = false): number {
   const level = textLevelOf(sizeAt(percent / 100));
-  return (layoutName(name, { level, isSketch, hasRisk: true }).fontSize * percent) / 100;
+  return (layoutName(name, { level, isSketch }).fontSize * percent) / 100;
 }
 
 test("component type names are at least 10 px from 40% zoom, and 11 px from 50%", () => {

@@ -17,6 +17,7 @@ import { offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { closeSettings, resumeInspector } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
@@ -195,6 +196,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       onNodeMouseLeave: () => {
         if (canvas.getState().hovered !== null) canvas.setState({ hovered: null, isComponentHovered: false });
       },
+      onEdgeClick: () => resumeInspector(session),
       onSelectionEnd: () => selectBundledEdges(tools),
       // Use the same event types as React Flow's drag, because other events round coordinates differently.
       onMouseDownCapture: onPointerDown,
@@ -260,11 +262,13 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         // React Flow clears the selection after this handler, so select in a microtask.
         if (edge !== null) return queueMicrotask(() => session.select([], withMergedEdges(session, [edge])));
         const container = containerAt(design, canvas.getState().boxes, isContainerKind, point);
+        closeSettings(session);
         session.select(container === null ? [] : [container], []);
       },
       onNodeClick: (event: MouseEvent, { id }: FlowNode) => {
         if (applyToolAt(tools, view.toCanvas(clientPoint(event)), event.shiftKey) || extendsSelection(event)) return;
         if (event.target instanceof Element && event.target.closest("button") !== null) return;
+        resumeInspector(session);
         // React Flow ignores a click on an item that is already selected.
         const { selectedNodes, selectedEdges } = session.store.getState();
         if (selectedNodes.has(id) && selectedNodes.size + selectedEdges.size > 1) session.select([id], []);

@@ -9,7 +9,7 @@ import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { type ImagePreferences, preferences } from "#src/editor/ui-store/preferences.ts";
+import { type ImagePreferences, preferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
@@ -147,6 +147,7 @@ export function renderDiagramSvg(
     background,
     title: hasTitle ? design.name : "",
     hasLegend,
+    hasAllNumbers: showAllNumbers.isOn(),
     focus,
     journey:
       highlight === null || path === null

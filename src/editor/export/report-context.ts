@@ -7,6 +7,7 @@ import { reportedQuestions } from "#src/core/what-if/saved-questions.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
+import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
@@ -37,6 +38,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     whatIf: currentResult(state, queryFor("whatIf", state)) ?? null,
     whatIfEffects,
     logos: shownLogos(),
+    hasAllNumbers: showAllNumbers.isOn(),
     writtenOn: new Date().toISOString().slice(0, 10),
   };
 }

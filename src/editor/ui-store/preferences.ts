@@ -1,5 +1,6 @@
 import { createStore } from "zustand/vanilla";
 import type { Color } from "#src/core/design/document.ts";
+import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
 import type { PaperSize } from "#src/io/report/page-layout.ts";
 import type { ImageBackground, ImageTheme } from "#src/io/svg/image-options.ts";
 
@@ -50,3 +51,6 @@ export function setImagePreferences(changes: Partial<ImagePreferences>): void {
 export function setReportPreferences(changes: Partial<ReportPreferences>): void {
   preferences.setState(({ report }) => ({ report: { ...report, ...changes } }));
 }
+
+/** Applies to the canvas and to exports. Unlike `preferences`, it outlasts a reload. */
+export const showAllNumbers: PersistentToggle = createPersistentToggle("plimsoll.numbers", false, "all");

@@ -6,8 +6,11 @@ import {
   sketchAppearance,
 } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
+import { type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/core/appearance/card-numbers.ts";
 import { type EdgeState, indexReports, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
+import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
 import { drawnStyleOf } from "#src/core/appearance/styled-edges.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
@@ -29,6 +32,8 @@ export interface AppearanceOptions {
   readonly journey?: { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps } | null;
   /** Hides metrics. Defaults to true if the design has no traffic. */
   readonly isSketch?: boolean;
+  /** Shows the numbers of every card and connection. By default, an image is as quiet as the canvas. */
+  readonly hasAllNumbers?: boolean | undefined;
   /** Keeps the report's instance counts and connection modes, but leaves the metrics for an animation to draw. */
   readonly hasBlankMetrics?: boolean;
   /** Without these, components show their type's glyph. The caller provides them, so that they can load lazily. */
@@ -69,7 +74,13 @@ export function diagramAppearance(
           isBottleneck: fullReport !== null && bottleneckOf(fullReport) === id,
         });
     const card: CardAppearance = hasBlankMetrics
-      ? { ...analyzed, ...noMetrics, state: "ok", isBottleneck: false }
+      ? {
+          ...analyzed,
+          ...noMetrics,
+          state: "ok",
+          isSource: false,
+          subtitle: analyzed.isSource ? "" : analyzed.subtitle,
+        }
       : analyzed;
     return downNodeIds?.has(id) === true ? downAppearance(card) : card;
   };
@@ -88,6 +99,20 @@ export function diagramAppearance(
       strokeStyle: drawnStyleOf(design, catalog, edge.id),
       state: worstEdgeState((groups.merged.get(edge.id) ?? [edge]).map(stateOf)),
     }),
+    /** `ids` has the card's own ID, and then those of the components that it hides. */
+    rowsOf(
+      card: CardAppearance,
+      ids: readonly string[],
+      isOnPath: boolean,
+      level: NodeDetailLevel,
+    ): readonly NumberRow[] {
+      if (hasBlankMetrics) return [[null, null]];
+      const shown = shownNumbers(card, options.hasAllNumbers === true, isOnPath);
+      if (shown === "own") return numberRows(card, level);
+      if (shown === "none" || journey === null) return [];
+      const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
+      return [fitRow(stepNumbers(fullReport, journey.path, ids, rateNoun), level)];
+    },
     drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {
       const group = kind.isContainer ? groupOf(node) : undefined;
       const logo = logos === undefined ? null : findLogo(logos, node, kind);

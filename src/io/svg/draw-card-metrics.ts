@@ -1,46 +1,51 @@
-import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
-import { cardScales } from "#src/core/appearance/card-layout.ts";
-import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
+import type { CardMetric } from "#src/core/appearance/card-appearance.ts";
+import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { minRowGap, type NumberRow, rowWidth } from "#src/core/appearance/card-numbers.ts";
+import type { Bar } from "#src/core/appearance/shard-bars.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import type { DiagramPalette } from "./palette.ts";
-import { svgRect, svgText } from "./svg-text.ts";
+import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
 /** Positions in a full card, from its edges. The GIF export draws its metrics at the same positions. */
-export const metricsLayout = { inset: 11, fontSize: 13, baseline: 60, baselineWithoutBar: 64, barTop: 66 } as const;
-const { inset, fontSize } = metricsLayout;
+export const metricsLayout = { inset: 11, fontSize: 13, baseline: 62, barTop: 66 } as const;
+/** The distance from the bottom of a card to its numbers, as in the card's CSS. */
+const rowBottoms: Readonly<Record<NodeDetailLevel, number>> = {
+  whole: 10,
+  medium: 10,
+  small: 1,
+  least: -10,
+  tiny: -10,
+};
 
-/** Defines the hatch patterns that mark an overloaded bar and a card that's down, without relying on color. */
-export function definePatterns({ over, panel, canvas }: DiagramPalette): string {
-  const pattern = (id: string, size: number, fill: string, stripe: string): string =>
-    `<pattern id="${id}" width="${size}" height="${size}" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="${size}" height="${size}" fill="${fill}"/><rect width="2" height="${size}" ${stripe}/></pattern>`;
-  return (
-    pattern("over", 5, over, `fill="${panel}" fill-opacity="0.45"`) +
-    pattern("down", 8, canvas, `fill="${over}" fill-opacity="0.11"`)
-  );
+/** Defines the hatch pattern that marks a card that's down, without relying on color. */
+export function definePatterns({ over, canvas }: DiagramPalette): string {
+  return `<pattern id="down" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="8" height="8" fill="${canvas}"/><rect width="2" height="8" fill="${over}" fill-opacity="0.11"/></pattern>`;
 }
 
-export function drawCardMetrics({ x, y, width }: Box, card: CardAppearance, palette: DiagramPalette): string {
-  const { throughput, status, bar, shardBars } = card;
-  const [left, right] = [x + inset, x + width - inset];
-  const baseline = y + (bar === null || shardBars !== null ? metricsLayout.baselineWithoutBar : metricsLayout.baseline);
-  if (shardBars !== null)
-    return drawMetric(left, baseline, status, fontSize, palette) + drawShardBars(right, y + 50, shardBars, palette);
-  return [
-    drawMetric(left, baseline, throughput, fontSize, palette),
-    drawMetric(right - metricWidth(status, fontSize), baseline, status, fontSize, palette),
-    bar === null ? "" : drawBar({ x: left, y: y + metricsLayout.barTop, width: right - left, height: 4 }, bar, palette),
-  ].join("");
-}
-
-export function drawCompactMetrics({ x, y, width }: Box, card: CardAppearance, palette: DiagramPalette): string {
-  const size = cardScales.medium.fontSize;
-  const metric = compactMetricOf(card);
-  const left = x + inset;
-  if (card.bar === null) return drawMetric(left, y + 67, metric, size, palette);
-  const metricLeft = x + width - inset - metricWidth(metric, size);
-  const track = { x: left, y: y + 58, width: Math.max(0, metricLeft - 9 - left), height: 6 };
-  return drawBar(track, card.bar, palette) + drawMetric(metricLeft, y + 67, metric, size, palette);
+/** Draws rows above the bar. On a small card, they cover it with the card's `fill`. */
+export function drawNumbers(
+  card: Box,
+  rows: readonly NumberRow[],
+  level: NodeDetailLevel,
+  fill: string,
+  palette: DiagramPalette,
+): string {
+  const { fontSize } = cardScales[level];
+  const height = Math.max(18, fontSize);
+  const widthOf = (metric: CardMetric | null): number => runsOf(metric, fontSize).at(-1)?.end ?? 0;
+  const drawn = rows.flatMap(([left, right], index) => {
+    const width = Math.max(rowWidth, widthOf(left) + minRowGap + widthOf(right));
+    const x = card.x + (card.width - width) / 2;
+    const y = card.y + card.height - rowBottoms[level] - (rows.length - index) * height;
+    const baseline = baselineAt(y + height / 2, fontSize);
+    return [
+      hasMetricText(level) ? "" : svgRect({ x, y, width, height }, 4, `fill="${fill}"`),
+      drawMetric(x, baseline, left, fontSize, palette),
+      drawMetric(x + width - widthOf(right), baseline, right, fontSize, palette),
+    ];
+  });
+  return drawn.join("");
 }
 
 /** Splits a metric into runs of one font weight, each with its offset from the left. */
@@ -56,15 +61,7 @@ function runsOf(metric: CardMetric | null, size: number) {
   });
 }
 
-export const metricWidth = (metric: CardMetric | null, size: number): number => runsOf(metric, size).at(-1)?.end ?? 0;
-
-export function drawMetric(
-  x: number,
-  y: number,
-  metric: CardMetric | null,
-  size: number,
-  palette: DiagramPalette,
-): string {
+function drawMetric(x: number, y: number, metric: CardMetric | null, size: number, palette: DiagramPalette): string {
   const stateInk = { ok: null, near: palette.nearText, over: palette.overText }[metric?.state ?? "ok"];
   return runsOf(metric, size)
     .map(({ text, isStrong, start }) =>
@@ -73,36 +70,16 @@ export function drawMetric(
     .join("");
 }
 
-function barPaint({ state }: Bar, palette: DiagramPalette): string {
-  if (state === "down") return `fill="none" stroke="${palette.over}"`;
-  return `fill="${{ ok: palette.bar, near: palette.near, over: "url(#over)" }[state]}"`;
-}
-
-export function drawBar(track: Box, bar: Bar, palette: DiagramPalette): string {
-  const filled = { ...track, width: Math.max(3, bar.fill * track.width) };
-  const radius = track.height / 2;
-  return (
-    svgRect(track, radius, `fill="${palette.track}"`) +
-    (bar.fill === 0 ? "" : svgRect(filled, radius, barPaint(bar, palette)))
-  );
-}
-
-export function drawShardBars(
-  right: number,
-  top: number,
-  bars: readonly Bar[],
-  palette: DiagramPalette,
-  width = shardBarWidth(bars.length),
-): string {
-  const height = 20;
-  return bars
-    .map((bar, index) => {
-      const x = right - (bars.length - index) * (width + 2) + 2;
-      const filled = bar.state === "down" ? height : Math.max(2, bar.fill * height);
-      return (
-        svgRect({ x, y: top, width, height }, 1.5, `fill="${palette.track}"`) +
-        svgRect({ x, y: top + height - filled, width, height: filled }, 1.5, barPaint(bar, palette))
-      );
-    })
-    .join("");
+/** Draws a bar, with one segment for each shard. */
+export function drawBars(box: Box, bars: readonly Bar[], palette: DiagramPalette): string {
+  const pitch = (box.width + 2) / bars.length;
+  const radius = box.height / 2;
+  const drawn = bars.map(({ state, fill }, index) => {
+    const track = { ...box, x: box.x + index * pitch, width: pitch - 2 };
+    if (state === "down") return svgRect(track, radius, `fill="none" stroke="${palette.overText}"`);
+    const paint = `fill="${{ ok: palette.bar, near: palette.near, over: palette.overText }[state]}"`;
+    const filled = fill === 0 ? "" : svgRect({ ...track, width: Math.max(3, fill * track.width) }, radius, paint);
+    return svgRect(track, radius, `${paint} fill-opacity="0.22"`) + filled;
+  });
+  return drawn.join("");
 }

@@ -1,4 +1,5 @@
 import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
+import { riskIcons } from "#src/core/appearance/card-icons.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
@@ -7,7 +8,7 @@ import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { drawRiskIcon } from "./draw-card.ts";
-import { drawBar, drawShardBars } from "./draw-card-metrics.ts";
+import { drawBars } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { num, svgRect } from "./svg-text.ts";
@@ -71,7 +72,9 @@ export function legendEntries(
   const categories = cards.map(({ card }) => card.category);
   const strokeStyles = edges.map(({ strokeStyle }) => strokeStyle);
   const barStates = cards.flatMap(({ card }) => (card.shardBars ?? [card.bar]).map((bar) => bar?.state));
-  const severities = [...cards, ...containers].map(({ severity }) => severity);
+  const severities = [...cards, ...containers]
+    .map(({ severity }) => severity)
+    .filter((severity) => severity && riskIcons[severity]);
   const entries: (LegendEntry | false)[] = [
     ...usedKeys(categoryLabels, categories).map((category) => categoryEntry(category, palette)),
     hasMetricText(level) &&
@@ -81,17 +84,17 @@ export function legendEntries(
       line(strokeLabels[strokeStyle], { strokeStyle, state: "normal" }),
     ),
     journeyName !== null &&
-      line(`${journeyName}: each step adds its mean latency`, { strokeStyle: "solid", state: "journey" }),
+      line(`${journeyName}: rate and mean latency of each step`, { strokeStyle: "solid", state: "journey" }),
     ...usedKeys(barLabels, barStates).map((state) => ({
       label: barLabels[state],
-      symbol: drawBar({ x: 0, y: 8, width: 34, height: 4 }, { state, fill: barFills[state] }, backdrop),
+      symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, [{ state, fill: barFills[state] }], backdrop),
       width: 34,
     })),
-    level === "whole" && cards.some(({ card }) => card.shardBars !== null) && shardEntry(backdrop),
+    cards.some(({ card }) => card.shardBars !== null) && shardEntry(backdrop),
     ...usedKeys(severityTitles, severities).map((severity) => ({
       label: `${severityTitles[severity]} risk`,
-      symbol: drawRiskIcon({ x: 0, y: 3 }, severity, "ok", backdrop),
-      width: 14,
+      symbol: drawRiskIcon({ x: 0, y: 2 }, severity, backdrop),
+      width: 16,
     })),
   ];
   return entries.filter((entry) => entry !== false);
@@ -114,5 +117,9 @@ function stackEntry({ panel, edge }: DiagramPalette): LegendEntry {
 
 function shardEntry(palette: DiagramPalette): LegendEntry {
   const bars = [0.5, 0.7, 0.5].map((fill) => ({ fill, state: "ok" }) as const);
-  return { label: "Utilization by shard", symbol: drawShardBars(22, 0, bars, palette, 6), width: 22 };
+  return {
+    label: "Utilization by shard",
+    symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, bars, palette),
+    width: 34,
+  };
 }

@@ -67,12 +67,14 @@ describe("renderSvg", () => {
     expect(renderSvg(design, catalog, report, options)).toBe(renderSvg(design, catalog, reportOf(design), options));
   });
 
-  test("shows names, utilization, and connection labels from the analysis", async () => {
+  test("shows names and sizes, and a healthy component's numbers only on request", async () => {
     const design = await templateDesign("url-shortener");
-    const texts = readXml(renderSvg(design, catalog, reportOf(design), plain)).map(({ text }) => text);
-    for (const text of ["Redirect API", "54%", "util", "Bottleneck", "on cache miss", "Region eu-west"]) {
-      expect(texts.join(" ").replace(/\s+/g, " ")).toContain(text);
-    }
+    const [quiet, full] = [false, true].map((hasAllNumbers) =>
+      textsOf(renderSvg(design, catalog, reportOf(design), { ...plain, hasAllNumbers })).join(" "),
+    );
+    for (const text of ["Redirect API 4 instances", "on cache miss", "Region eu-west"]) expect(quiet).toContain(text);
+    expect(quiet).not.toContain("util");
+    expect(full).toContain("54% util");
   });
 
   test("shows icons, names, and instance counts but no metrics in sketch mode", async () => {
@@ -108,14 +110,14 @@ describe("renderSvg", () => {
     expect(texts.filter((text) => /^p99|\/s$/.test(text))).toEqual([]);
   });
 
-  test("marks an overloaded component with a hatched gauge, not only with color", async () => {
+  test("marks an overloaded component with a tag, not only with color", async () => {
     const design = await templateDesign("url-shortener");
     const overloaded: Design = {
       ...design,
       journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ratePerSecond: 200_000 }])),
     };
-    expect(renderSvg(overloaded, catalog, reportOf(overloaded), plain)).toContain('fill="url(#over)"');
-    expect(renderSvg(design, catalog, reportOf(design), plain)).not.toContain('fill="url(#over)"');
+    expect(renderSvg(overloaded, catalog, reportOf(overloaded), plain)).toContain(">Overloaded<");
+    expect(renderSvg(design, catalog, reportOf(design), plain)).not.toContain(">Overloaded<");
   });
 
   test("puts the full text of a truncated connection label in a title", async () => {
@@ -175,7 +177,7 @@ describe("renderSvg", () => {
     expect(legend.filter((label) => /Replication|External|Overloaded|step/.test(label))).toEqual([]);
   });
 
-  test("draws guesses as plain labels, and the steps of a highlighted journey", () => {
+  test("draws guesses only with all numbers, and the steps of a highlighted journey", () => {
     const design = designFromText("users 100 reads/s -> api x3 -> redis, postgres");
     const analysis = prepareAnalysis(design, catalog);
     if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
@@ -183,8 +185,8 @@ describe("renderSvg", () => {
     const flow = report.journeys[0]?.flow;
     const journey = flow === undefined ? null : { name: "Browse", isWrite: false, path: journeySteps(flow) };
     const texts = textsOf(renderSvg(design, catalog, report, { ...plain, journey }));
-    expect(texts).not.toContain("?");
-    expect(texts.join(" ")).toContain("on cache miss");
+    expect(texts.join(" ")).not.toContain("miss");
+    expect(renderSvg(design, catalog, report, { ...plain, hasAllNumbers: true })).toContain("miss");
     expect(texts.filter((text) => /^\+[\d.]+\s.s$/.test(text))).toHaveLength(3);
     expect(textsOf(renderSvg(design, catalog, report, plain)).filter((text) => text.startsWith("+"))).toEqual([]);
   });

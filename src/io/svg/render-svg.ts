@@ -4,7 +4,7 @@ import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appea
 import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
-import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
+import { groupStep, mergedEdgeLabel, totalRate } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
@@ -19,7 +19,6 @@ import {
   endBeforeCard,
   noDecorations,
 } from "#src/core/design/geometry/card-decorations.ts";
-import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import {
   fitTitleSize,
@@ -29,23 +28,24 @@ import {
   titleSizes,
 } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelShape, labelFont, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { formatStepLatency, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, fitAnnotationText } from "./draw-annotation.ts";
 import { drawCard, drawRiskIcon } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
-import { drawEdgeLabels, drawLeaderLine } from "./draw-edge-labels.ts";
+import { drawEdgeLabel, drawLeaderLine } from "./draw-edge-labels.ts";
 import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -58,20 +58,20 @@ import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 const size = 12.5;
 const height = 20;
 
-/** Draws a journey step's number and latency on the top edge of its card, as `step-badge.module.css` does. */
+/** Draws a journey step's number on the top edge of its card, as `step-badge.module.css` does. */
 function drawStepBadge(card: Position, step: JourneyStep, palette: DiagramPalette): string {
-  const latency = formatStepLatency(step);
   const isParallel = step.hiddenMs !== null;
   const [fill, ink] = isParallel ? [palette.panel, palette.brand] : [palette.brand, palette.onBrand];
   const [x, y] = [card.x + 6, card.y + 3 - height];
-  const number = { x: x + 2, y: y + 2, width: Math.max(16, textWidth(step.label, size, 600) + 5), height: height - 4 };
-  const width = number.width + 4 + (latency === "" ? 0 : textWidth(latency, size, 600) + 7);
-  const baseline = baselineAt(y + height / 2, size);
+  const width = Math.max(height, textWidth(step.label, size, 600) + 5);
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${isParallel ? ` stroke="${ink}"` : ""}`),
-    svgRect(number, number.height / 2, `fill="${ink}"`),
-    svgText(number.x + number.width / 2, baseline, step.label, { size, ink: fill, isStrong: true, align: "middle" }),
-    svgText(number.x + number.width + 3, baseline, latency, { size, ink, isStrong: !isParallel }),
+    svgText(x + width / 2, baselineAt(y + height / 2, size), step.label, {
+      size,
+      ink,
+      isStrong: true,
+      align: "middle",
+    }),
   ].join("");
 }
 
@@ -139,7 +139,7 @@ export function renderSvg(
 /** Positions are in canvas units. */
 export interface DrawnDiagram {
   readonly cards: ReadonlyMap<string, Box>;
-  readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
+  readonly labels: ReadonlyMap<string, LabelPlacement<LabelShape>>;
   /** The SVG elements. */
   readonly body: string;
   /** The box around the cards, groups, and annotations. */
@@ -159,7 +159,7 @@ export function drawDiagram(
   report: DiagramMetrics | null,
   options: Omit<RenderOptions, "withSource" | "title" | "hasLegend">,
 ): DrawnDiagram {
-  const { theme, background, isOverview = false, zoom = 1 } = options;
+  const { theme, background, isOverview = false, zoom = 1, hasAllNumbers = false } = options;
   const level = isOverview ? "small" : detailLevelAt(zoom);
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
@@ -178,7 +178,7 @@ export function drawDiagram(
   const routes = routeEdges(scene.obstacles, styledEdges(scene.design, catalog));
 
   const severityOf = (id: string): Severity | null =>
-    level !== "whole" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
+    level === "tiny" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
   const containers = scene.containers.flatMap(({ id, box }): readonly DrawnContainer[] => {
     const node = scene.design.nodes.get(id);
@@ -203,15 +203,17 @@ export function drawDiagram(
       },
     ];
   });
-  const textOptions = { hasMetrics: !isSketch, hasChips: false, hitRatio: null, isCut: false };
+  const textOptions = { hasMetrics: !isSketch, isQuiet: !hasAllNumbers, hitRatio: null, isCut: false };
   const edges = new Map(
     [...visibleEdges].map(([id, edge]) => {
       const merged = groups.merged.get(id);
       const hasWrites = journey ? journey.isWrite && journey.path.edgeIds.has(id) : "any";
-      const text =
+      const label =
         merged === undefined
-          ? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites })
-          : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
+          ? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites }).label
+          : mergedEdgeLabel(merged);
+      const rate = hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
+      const text = joinNonEmpty([rate !== null && formatRate(rate), label], ", ");
       return [id, { ...appearance.edgeStyle(edge), text }] as const;
     }),
   );
@@ -220,18 +222,27 @@ export function drawDiagram(
     const kind = kindOf(id);
     if (node === undefined || kind === undefined) return [];
     const drawn = appearance.drawnCard(node, kind);
-    const ids = idsOf(groups.members.get(id) ?? [node]);
-    const step = drawn.group === undefined ? journey?.path.stepByNode.get(id) : groupStep(journey?.path, ids);
+    const ids = [id, ...idsOf(groups.members.get(id) ?? [])];
+    const step = groupStep(journey?.path, ids);
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
-    return [{ ...drawn, box, severity: severityOf(id), step, isOnPath }];
+    return [
+      {
+        ...drawn,
+        box,
+        severity: severityOf(id),
+        step,
+        isOnPath,
+        rows: appearance.rowsOf(drawn.card, ids, isOnPath, level),
+      },
+    ];
   });
   const decorations = new Map(
     cards.map(({ node, card, step }) => [node.id, cardDecorations(card, step !== undefined, level)]),
   );
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
-  const labelShapes = new Map(
+  const shapes = new Map(
     [...(isOverview ? [] : edges)].flatMap(([id, { text }]) =>
-      text.chip + text.label === "" ? [] : [[id, chipShapes(text.chip, text.label, textScale)] as const],
+      text === "" ? [] : [[id, labelShapes(text, textScale)] as const],
     ),
   );
   const decorationBounds = cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id)));
@@ -243,11 +254,11 @@ export function drawDiagram(
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
   ];
-  const labels = placeLabels(routes, labelShapes, obstacles, textScale === 1 ? "cover" : "leave-out");
+  const labels = placeLabels(routes, shapes, obstacles, textScale === 1 ? "cover" : "leave-out");
   const nodeElements = cards.flatMap((drawn) => {
-    const { box, node, card, severity, step } = drawn;
+    const { box, node, card, severity, step, rows } = drawn;
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
-    const cardSvg = drawCard(box, drawn, { level, isSketch, severity, journeyRole }, palette);
+    const cardSvg = drawCard(box, drawn, { level, isSketch, severity, journeyRole, rows }, palette);
     const anchor = options.anchors?.get(node.id);
     const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
     return [
@@ -275,7 +286,7 @@ export function drawDiagram(
     ...nodeElements,
     ...[...edges].map(([id, { text, state }]) => {
       const placement = labels.get(id);
-      return placement === undefined ? "" : drawEdgeLabels(text, placement, state === "over", palette);
+      return placement === undefined ? "" : drawEdgeLabel(text, placement, state === "over", palette);
     }),
   ];
   const extent = boundingBoxOf([
@@ -303,7 +314,7 @@ export function drawDiagram(
         : [],
     ),
     omittedLabels: [...visibleEdges.values()].flatMap(({ id, source, target }) =>
-      labelShapes.has(id) && !labels.has(id) ? { source, target, label: edges.get(id)?.text.label ?? "" } : [],
+      shapes.has(id) && !labels.has(id) ? { source, target, label: edges.get(id)?.text ?? "" } : [],
     ),
   };
 }
@@ -338,7 +349,7 @@ function drawContainer(container: DrawnContainer, lineWidth: number, palette: Di
     ),
     `<g transform="translate(${num(x)} ${num(y + 2)}) scale(${num(size / 24)})">${iconStrokes(icons.get(kind) ?? "", palette.muted)}</g>`,
     svgText(x + titleIconWidth(size), y + size, title, { size, ink: palette.muted }),
-    severity === null ? "" : drawRiskIcon({ x: x + titleBounds.width + 6, y: y + 2 }, severity, "ok", palette),
+    severity === null ? "" : drawRiskIcon({ x: x + titleBounds.width + 6, y: y + 2 }, severity, palette),
     "</g>",
   ].join("");
 }

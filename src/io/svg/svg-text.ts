@@ -49,7 +49,7 @@ export function svgText(x: number, y: number, content: string, style: TextStyle)
   const isRtl = style.isRightToLeft ?? isRightToLeft(content);
   const anchor = anchors[isRtl ? "rightToLeft" : "leftToRight"][align];
   return [
-    `<text x="${num(x)}" y="${num(y)}" font-size="${size}"`,
+    `<text x="${num(x)}" y="${num(y)}" font-size="${num(size)}"`,
     isStrong ? ' font-weight="600"' : "",
     anchor === "start" ? "" : ` text-anchor="${anchor}"`,
     isRtl ? ' direction="rtl"' : "",

@@ -89,14 +89,13 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
     const { bounds, nodeBoxes } = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
     expect(bounds.width).toBeLessThanOrEqual(1090);
     expect(bounds.height).toBeLessThanOrEqual(832);
-    const options = { level: "whole", isSketch: false, hasRisk: true } as const;
+    const options = { level: "whole", isSketch: false } as const;
     for (const node of design.nodes.values()) {
       const { id: nodeId, name = nodeId } = node;
       if (!nodeBoxes.has(nodeId)) continue;
       const [layout, kind] = [layoutName(name, options), catalog.get(node.kind)];
       expect(layout.isTruncated, name).toBe(false);
-      if (kind && node.settings?.["machine"])
-        expect(fitCaption(nodeCaption(node, kind), layout, options)).not.toContain("…");
+      if (kind && node.settings?.["machine"]) expect(fitCaption(nodeCaption(node, kind), 13)).not.toContain("…");
     }
   });
 

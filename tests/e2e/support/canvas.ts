@@ -3,10 +3,7 @@ import { expect } from "./test.ts";
 
 export async function openEmptyDesign(page: Page): Promise<void> {
   await page.goto("/");
-  await page
-    .getByRole("button", { name: /empty|new design/i })
-    .first()
-    .click();
+  await page.getByRole("button", { name: "Blank canvas" }).first().click();
   await expect(page.getByRole("heading", { name: "Draw a system", exact: true })).toBeVisible();
 }
 
@@ -38,9 +35,9 @@ export function coveredComponents(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** Locates the top bar's button that opens and closes the analysis pane. */
+/** Locates the top bar's button that shows and hides the analysis pane and the metrics. */
 export const analysisButton = (page: Page): Locator =>
-  page.getByRole("banner").getByRole("button", { name: "Analysis", exact: true });
+  page.getByRole("banner").getByRole("button", { name: "Analyze", exact: true });
 
 export async function boxOf(locator: Locator) {
   const box = await locator.boundingBox();

@@ -112,7 +112,7 @@ export function smallLaptopZoom(design: Design): number {
   return findBestFitArea(smallLaptopArea, [], withCardOverhang(bounds), 1).zoom;
 }
 
-/** Returns the stack, step badge, and Bottleneck tag of a card, if it has them. */
+/** Returns the stack, step badge, and tag of a card. The bottleneck is the first to get a tag as the load rises. */
 function decorationsOf(
   design: Design,
   report: AnalysisReport,
@@ -146,7 +146,7 @@ function shapesOfLabels(design: Design, report: AnalysisReport, journey: Journey
   return new Map(
     [...design.edges.values()].flatMap((edge) => {
       const hasWrites = flow === undefined ? "any" : isWrite && journeySteps(flow).edgeIds.has(edge.id);
-      const options = { hasMetrics: true, hasChips: false, hitRatio: null, isCut: false, hasWrites } as const;
+      const options = { hasMetrics: true, isQuiet: false, hitRatio: null, isCut: false, hasWrites } as const;
       const { label } = edgeTextOf(design, edge, edges.get(edge.id), options);
       return label === "" ? [] : [[edge.id, labelShapes(label, scale)] as const];
     }),

@@ -65,7 +65,7 @@ export function placeRow(
     if (contents.length === 0) return [];
     const sized = contents.map((chip) => {
       const text = truncateToWidth(chip.text, sequenceFonts.chip, maxChipWidth);
-      const iconWidth = chip.guessedEdge !== undefined || (isEditable && chip.toggle !== undefined) ? 12 : 0;
+      const iconWidth = isEditable && chip.toggle !== undefined ? 12 : 0;
       return { chip: { ...chip, text }, width: textWidth(text, sequenceFonts.chip.size) + 13 + iconWidth };
     });
     const total = sumBy(sized, ({ width }) => width + chipGap) - chipGap;

@@ -1,12 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import { conditionLabels, formatBatch } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import type { Step } from "#src/core/metrics/diagrams/sequence-steps.ts";
-import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { directCalls } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, toSingleLine } from "#src/core/util/format.ts";
@@ -46,30 +44,12 @@ export function conditionChips(
     ],
     ", ",
   );
-  const guess = isEditable ? hops.find((hop) => isGuessedCall(design, journeyId, hop)) : undefined;
   const notes = isEditable && isAssumedWrite(design, journeyId, hops) ? [{ text: "assumed write" }] : [];
-  if (guess !== undefined)
-    return [...notes, { text: text || describeGuess(design, guess), guessedEdge: guess.call.edge }];
   return text === "" ? notes : [...notes, { text }];
 }
 
 function formatCallCount(count: number): string {
   return count < 1 ? `${formatPercent(count, { digits: 2 })} of requests` : `×${formatNumber(count)}`;
-}
-
-function describeGuess(design: Design, { call }: Step): string {
-  const edge = design.edges.get(call.edge);
-  const isCondition = edge !== undefined && isGuessed(edge, "condition") && !isGuessed(edge, "calls");
-  return (isCondition && conditionLabels[String(edge.settings?.["condition"])]) || "guessed";
-}
-
-function isGuessedCall(design: Design, journeyId: string, { call }: Step): boolean {
-  if (listedCalls(design.journeys.get(journeyId) ?? {}, call.caller) !== null) return false;
-  const edge = design.edges.get(call.edge);
-  if (edge?.guessed === undefined) return false;
-  const isDefaultMiss = call.condition === "miss" && edge.settings?.["condition"] === undefined;
-  if (isDefaultMiss && roleOf(design, call.caller) !== "cache" && !isCallerListed(design, call.caller)) return true;
-  return ["calls", "condition", "weight"].some((key) => isGuessed(edge, key));
 }
 
 const roleOf = (design: Design, id: string): string | undefined => kindOfNode(design, catalog, id)?.role;

@@ -18,7 +18,7 @@ export interface SequenceOptions {
   readonly visibleKey?: string | undefined;
   /** Ends the note below the diagram. */
   readonly footnote?: string;
-  /** Marks guesses and expandable chips, and leaves space for `addCall`. */
+  /** Marks assumed writes and expandable chips, and leaves space for `addCall`. */
   readonly isEditable?: boolean;
   /** Lays out only these rows and their participants. `end` is exclusive. */
   readonly range?: { readonly start: number; readonly end: number };
@@ -40,8 +40,6 @@ export interface Participant extends TextBlock {
 export interface SequenceChip {
   readonly text: string;
   readonly box: Box;
-  /** The ID of the connection, if the chip shows a guess. */
-  readonly guessedEdge?: string;
   /** The key to add to or remove from `expanded`. */
   readonly toggle?: string;
   readonly isExpanded?: boolean;

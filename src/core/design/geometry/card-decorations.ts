@@ -8,7 +8,7 @@ export interface CardDecorations {
   readonly sheets: number;
   /** The journey step, at the top left corner. */
   readonly hasStep: boolean;
-  /** A status, such as "Bottleneck". It's on the right of the top edge, or below a compact card. */
+  /** A status, such as "Overloaded". It's on the right of the top edge, or below a compact card. */
   readonly hasTag: boolean;
   /** The font size of a compact card, which scales its tags. Omitted for a full card. */
   readonly compactFontSize?: number;
@@ -16,7 +16,7 @@ export interface CardDecorations {
 
 export const noDecorations: CardDecorations = { sheets: 0, hasStep: false, hasTag: false };
 
-/** From this font size up, a card has no sheets or count, and its step badge has only the number. */
+/** From this font size up, a card has no sheets, and its step badge is beside it. */
 const minimalFontSize = 22;
 const sheetOffset = 4;
 const arrowGap = 2;
@@ -37,14 +37,11 @@ export function decorationBoxes(
   }
   const stack = sheets * sheetOffset;
   const rise = compactFontSize === undefined ? 17 : 1.36 * em - 3;
-  const tag = { x: x + width - 6 - 7.4 * em, y: y - rise, width: 7.4 * em, height: rise };
+  const tag = { x: x + width - 12 - 7.4 * em, y: y - rise, width: 7.4 * em, height: rise };
   const boxes: Box[] = [];
   if (sheets > 0) boxes.push({ x: x + stack, y: y - stack, width, height });
-  if (hasStep) boxes.push({ x: x + 6, y: y - rise, width: 6.3 * em, height: rise });
+  if (hasStep) boxes.push({ x: x + 6, y: y - rise, width: 1.9 * em, height: rise });
   if (hasTag) boxes.push(compactFontSize === undefined ? tag : { ...tag, y: y + height, height: 1.36 * em });
-  // A compact card shows its machine count on the top right corner.
-  if (sheets > 0 && compactFontSize !== undefined)
-    boxes.push({ x: x + width + 8 - 2.6 * em, y: y - rise, width: 2.6 * em, height: rise });
   return boxes;
 }
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Box } from "./box.ts";
-import { chipShapes } from "./chip-shapes.ts";
 import { routeEdges } from "./edge-routing.ts";
+import { labelShapes } from "./label-shapes.ts";
 import { placeLabels } from "./place-labels.ts";
 
 const overlap = (one: Box, other: Box): boolean =>
@@ -82,14 +82,13 @@ describe("placeLabels", () => {
     expect(placement?.center.y).toBeGreaterThan(-size.height);
   });
 
-  test("between close cards, a guess shrinks to its mark, and a label stays whole with a leader line", () => {
+  test("between close cards, a label stays whole with a leader line", () => {
     const cards = [-194, 60].map((x) => ({ x, y: -38, width: 194, height: 76 }));
-    const placementOf = (chip: string, label: string) =>
-      placeLabels(straightRoute(60), new Map([["e", chipShapes(chip, label, 1)]]), cards).get("e");
-    expect(placementOf("Checkout only", "")).toMatchObject({ center: { y: 0 }, shape: { isMarkOnly: true } });
+    const placementOf = (label: string) =>
+      placeLabels(straightRoute(60), new Map([["e", labelShapes(label)]]), cards).get("e");
     const label = "POST /v1/authorizations over mutual TLS";
-    expect(placementOf("", label)?.shape.lines.join(" ")).toBe(label);
-    expect(placementOf("", label)?.anchor?.y).toBe(0);
+    expect(placementOf(label)?.shape.lines.join(" ")).toBe(label);
+    expect(placementOf(label)?.anchor?.y).toBe(0);
   });
 
   test("places a label even if there's no free space", () => {

@@ -11,8 +11,6 @@ export interface LabelSize {
   readonly height: number;
   readonly isAbbreviated?: boolean;
   readonly isTruncated?: boolean;
-  /** True if a guess shows only its question mark. */
-  readonly isMarkOnly?: boolean;
 }
 
 /** A label's position and chosen shape. */
@@ -39,8 +37,6 @@ const shapePenalty = 12;
 const trunkPenalty = 20;
 /** Penalty for abbreviating the text. It's lower than the penalty for a position next to the edge. */
 const abbreviationPenalty = 50;
-/** Penalty for hiding the text of a guess. A position next to the edge is better, but a distant one is worse. */
-const markOnlyPenalty = 120;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
 /** Initial gap between an edge and a label placed next to it. */
@@ -104,7 +100,7 @@ export function placeLabels<Shape extends LabelSize>(
       return best;
     };
     let best = findBestFree(candidatesOnEdge(segments, shapes));
-    const isOnEdge = best !== null && best.cost < edgeOverlapPenalty && best.shape.isMarkOnly !== true;
+    const isOnEdge = best !== null && best.cost < edgeOverlapPenalty;
     for (let distance = 0; !isOnEdge && distance <= maxDistances[ifNoSpace]; distance += searchStep) {
       const minCost = sidePenalty.base + sidePenalty.perUnit * distance;
       // Among many edges, a label covers some wherever it goes.
@@ -120,18 +116,10 @@ export function placeLabels<Shape extends LabelSize>(
   return placements;
 }
 
-function shapeCost(
-  { isAbbreviated = false, isMarkOnly = false, isTruncated = false }: LabelSize,
-  index: number,
-): number {
+function shapeCost({ isAbbreviated = false, isTruncated = false }: LabelSize, index: number): number {
   // If even the first shape is truncated, no other shows more.
   const losesText = isTruncated && index > 0;
-  return (
-    shapePenalty * (isMarkOnly ? 0 : index) +
-    (isAbbreviated ? abbreviationPenalty : 0) +
-    (isMarkOnly ? markOnlyPenalty : 0) +
-    (losesText ? edgeOverlapPenalty : 0)
-  );
+  return shapePenalty * index + (isAbbreviated ? abbreviationPenalty : 0) + (losesText ? edgeOverlapPenalty : 0);
 }
 
 interface Segment {

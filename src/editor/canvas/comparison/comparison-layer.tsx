@@ -131,7 +131,7 @@ function useRevealHighlighted({ earlier }: CanvasComparison): readonly string[] 
 function RemovedItemGhost({ item: { name, kind, box } }: { readonly item: RemovedItem }) {
   const isComponent = kind !== null && !isContainerKind(kind);
   const level = useCanvas((state) => textLevelOf(state.size));
-  const { lines, fontSize, lineHeight, hasTile } = layoutName(name, { level, isSketch: false, hasRisk: false });
+  const { lines, fontSize, lineHeight, hasTile } = layoutName(name, { level, isSketch: false });
   const Icon = isComponent && hasTile ? kindIcons.get(kind) : undefined;
   return (
     <div className={classNames(styles["ghost"], isComponent && styles["card"])} style={boxStyle(box)}>

@@ -2,7 +2,7 @@ import type { EdgeProps } from "@xyflow/react";
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { disturbedHitRatio, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
@@ -96,7 +96,6 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const isFar = useCanvas((state) => state.size === "far" || isBundled(state));
   const isInsertTarget = useCanvas((state) => state.insertInto === id);
   const isEditing = useCanvas((state) => state.renaming === id);
-  const placement = useCanvas((state) => (state.detail === "full" ? state.labels.get(id) : undefined));
   const liveState = useUi(playbackSlice, ({ live }) => liveEdgeState(live, record));
   const hitRatio = useUi(playbackSlice, ({ live }) => disturbedHitRatio(report, live));
   const isCutLive = useUi(playbackSlice, ({ live }) => live?.cutEdges.has(id) === true);
@@ -106,28 +105,26 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const hasWrites = useUi(journeyHighlightSlice, (highlight) => writesOver(highlight, id));
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) === true);
   const isUnchanged = useUi(comparisonSlice, (comparison) => isUnchangedEdge(comparison, id, target));
-  const isOffSlide = useUi(presentationSlice, (slide) =>
-    slide === null ? null : isEdgeOffSlide(slide, source, target),
-  );
+  const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
   const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
   const [isHovered, setIsHovered] = useState(false);
-  const [isChipOpen, setIsChipOpen] = useState(false);
   const points = useMemo(
     () => (isFar ? route.points : endBeforeCard(route.points, canvas.getState().boxes.get(target), decorations)),
     [route, canvas, target, decorations, isFar],
   );
 
   const { hasMetrics } = facts;
-  const isDimmed = isUnchanged || isOffSlide === true;
+  const isDimmed = isUnchanged || isOffSlide;
   const targetState = blastState ?? liveState ?? facts.targetState;
-  const state = displayedEdgeState(record, targetState, isOnJourney === true || isOutlined || isChipOpen);
-  const text = edgeTextOf(design, record, report, {
+  const state = displayedEdgeState(record, targetState, isOnJourney === true || isOutlined);
+  const { label, guess } = edgeTextOf(design, record, report, {
     hasMetrics,
-    hasChips: isOffSlide === null,
+    isQuiet: true,
     hitRatio,
     isCut,
     hasWrites,
   });
+  const text = joinNonEmpty([label, guess && `guessed: ${guess}`], ", ");
   const hasHalo = !isFar || selected;
   const path = hasHalo ? roundedPath(points) : "";
   return (
@@ -170,20 +167,16 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
         ) : null}
       </g>
       {isEditing ? (
-        <EdgeLabelEditor edge={record} position={placement?.center ?? route.label} />
+        <EdgeLabelEditor edge={record} position={canvas.getState().labels.get(id)?.center ?? route.label} />
       ) : isFar ? null : (
         <EdgeLabels
           id={id}
-          subject={`${facts.sourceName} → ${facts.targetName}`}
           text={text}
-          placement={placement}
           midpoint={route.label}
           isExpanded={selected || isCut || (isHovered && (isOnJourney === undefined || facts.isReadOnly))}
-          hasRate={hasMetrics && !isCut}
-          isChipPinned={selected || isChipOpen}
+          edges={hasMetrics && !isCut ? [record] : []}
           isAlert={state === "over" || isCut}
           isDimmed={isDimmed}
-          onChipOpenChange={setIsChipOpen}
         />
       )}
     </>
@@ -192,20 +185,19 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
 
 interface EdgeDescriptionProps {
   readonly record: DesignEdge;
-  readonly text: EdgeText;
+  readonly text: string;
   readonly hasMetrics: boolean;
   readonly isOnJourney: boolean;
 }
 
 /** The screen reader text. It includes the call rate, so it's the only piece that the load slider rerenders. */
-function EdgeDescription({ record, text: { chip, label }, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
+function EdgeDescription({ record, text, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
   useSession(({ headline }) => edgeReport(headline, record.id)?.callsPerSecond);
   const { design, headline } = useSessionCommands().store.getState();
-  const phrases = [label, chip === "" ? "" : `guessed: ${chip}`, isOnJourney ? "in the selected journey" : ""];
-  const text = joinNonEmpty(phrases, ", ");
+  const label = joinNonEmpty([text, isOnJourney && "in the selected journey"], ", ");
   return (
     <desc id={descriptionId(record.id)}>
-      {describeEdgeForScreenReader(design, record, text, hasMetrics ? headline : null)}
+      {describeEdgeForScreenReader(design, record, label, hasMetrics ? headline : null)}
     </desc>
   );
 }

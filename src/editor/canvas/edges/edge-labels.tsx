@@ -1,148 +1,77 @@
-import { memo, type SyntheticEvent } from "react";
-import type { EdgeText } from "#src/core/appearance/edge-text.ts";
-import type { Position } from "#src/core/design/document.ts";
-import { type ChipShape, chipGap, chipHeight } from "#src/core/design/geometry/chip-shapes.ts";
+import type { ReactElement } from "react";
+import { totalRate } from "#src/core/appearance/group-appearance.ts";
+import type { DesignEdge, Position } from "#src/core/design/document.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
+import { leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { formatRateOf } from "#src/core/util/format.ts";
-import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
+import { formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { focusItem } from "../focus.ts";
+import { useCanvas } from "../canvas-context.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
-import { unitsPerPixel } from "../react-flow-viewport.ts";
 import { edgeReport } from "../report-by-id.ts";
 import styles from "./edge.module.css";
+import { rateSlot } from "./sync-edge-labels.ts";
 
-interface EdgeLabelsProps {
-  readonly id: string;
-  readonly subject: string;
-  readonly text: EdgeText;
-  /** Undefined if the label doesn't fit or is empty. */
-  readonly placement: LabelPlacement<ChipShape> | undefined;
-  readonly midpoint: Position;
-  /** Shows the whole label on one line, even if it doesn't fit, followed by the call rate if `hasRate` is set. */
-  readonly isExpanded: boolean;
-  readonly hasRate: boolean;
-  /** Shows the guess chip even if it doesn't fit. */
-  readonly isChipPinned: boolean;
-  readonly isAlert: boolean;
-  readonly isDimmed: boolean;
-  readonly onChipOpenChange: (isOpen: boolean) => void;
+interface LabelTextProps {
+  readonly text: string;
+  /** The connections whose rates add up to the label's rate. Empty if it has none. */
+  readonly edges: readonly DesignEdge[];
 }
 
-/** A connection's dashed chip for guessed values, and its solid chip for the rest below it. */
-export function EdgeLabels(props: EdgeLabelsProps) {
-  const { id, subject, text, placement, isExpanded, isAlert, isDimmed } = props;
-  const center = placement?.center ?? props.midpoint;
-  const pixel = useCanvas((state) => (props.isChipPinned ? unitsPerPixel(1 / state.unitsPerPixel) : 1));
-  const { chip, lines = [], scale = pixel, height = 0 } = placement?.shape ?? {};
-  const hasChip = text.chip !== "" && !isDimmed && (chip !== undefined || props.isChipPinned);
+interface EdgeLabelsProps extends LabelTextProps {
+  readonly id: string;
+  readonly midpoint: Position;
+  /** Shows `text` and the rate on one line, even if they don't fit. Keyboard focus does the same. */
+  readonly isExpanded: boolean;
+  readonly isAlert: boolean;
+  readonly isDimmed: boolean;
+}
+
+/** A connection's label, as `syncEdgeLabels` wrapped and placed it. */
+export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
+  const { id, text, edges, midpoint, isAlert, isDimmed } = props;
+  const placement = useCanvas(({ detail, labels }) => (detail === "full" ? labels.get(id) : undefined));
+  const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
+  if (placement === undefined && !isExpanded) return null;
+  const { x, y } = placement?.center ?? midpoint;
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
-  const hiddenGuess = text.chip !== "" && (!hasChip || chip?.lines.length === 0) ? `guessed: ${text.chip}` : "";
-  const fullLabel = joinNonEmpty([text.label, hiddenGuess], ", ");
-  const guessHeight = chip?.height ?? chipHeight * pixel;
-  const chipY = center.y - Math.max(0, height - guessHeight) / 2;
-  const labelHeight = Math.max(height - guessHeight - chipGap * scale, chipHeight * scale);
-  const labelY = hasChip ? chipY + (guessHeight + labelHeight) / 2 + chipGap * scale : center.y;
-  const labelScale = isExpanded ? "var(--pixel, 1)" : scale;
-  const labelProps = {
-    className: classNames(styles["label"], isExpanded && styles["expanded"], isDimmed && styles["dimmed"]),
-    style: { transform: `translate(-50%, -50%) translate(${center.x}px, ${labelY}px) scale(${labelScale})` },
-    "data-label-of": id,
-    "data-state": isAlert ? "over" : undefined,
-    translate: "no",
-    dir: "auto",
-  } as const;
+  const scale = isExpanded ? "var(--pixel, 1)" : placement?.shape.scale;
+  const lines = placement?.shape.lines.map((line) => (
+    <div key={line}>{line.startsWith(rateSlot) ? <LineWithRate text={line} edges={edges} /> : line}</div>
+  ));
   return (
     <>
       {leader === null ? null : <path className={styles["leader"]} d={roundedPath(leader)} />}
-      {hasChip ? (
-        <EdgeChip
-          id={id}
-          subject={subject}
-          label={text.chip}
-          text={chip?.lines.join("\n") ?? text.chip}
-          x={center.x}
-          y={chipY}
-          scale={chip === undefined ? "var(--pixel, 1)" : String(chip.scale)}
-          isAlert={isAlert}
-          onOpenChange={props.onChipOpenChange}
-        />
-      ) : null}
-      {(isExpanded ? text.label !== "" || props.hasRate : lines.length > 0) ? (
-        <EdgeLabelPortal>
-          <div {...labelProps}>
-            {!isExpanded ? (
-              lines.map((line) => <div key={line}>{line}</div>)
-            ) : props.hasRate ? (
-              <LabelWithRate id={id} label={fullLabel} />
-            ) : (
-              text.label
-            )}
-          </div>
-        </EdgeLabelPortal>
-      ) : null}
+      <EdgeLabelPortal>
+        <div
+          className={classNames(styles["label"], isExpanded && styles["expanded"], isDimmed && styles["dimmed"])}
+          style={{ transform: `translate(-50%, -50%) translate(${x}px, ${y}px) scale(${scale})` }}
+          data-label-of={id}
+          data-state={isAlert ? "over" : undefined}
+          translate="no"
+          dir="auto"
+        >
+          {isExpanded ? <ExpandedText text={text} edges={edges} /> : lines}
+        </div>
+      </EdgeLabelPortal>
     </>
   );
 }
 
-function LabelWithRate({ id, label }: { readonly id: string; readonly label: string }) {
-  const analyzed = useSession(({ headline }) => edgeReport(headline, id)?.callsPerSecond);
-  const rate = useUi(playbackSlice, ({ live }) => live?.edgeRates.get(id)) ?? analyzed;
-  return joinNonEmpty([label, rate === undefined ? "" : formatRateOf(rate)], ", ");
+/** Returns the summed rate of connections at the playhead, or else in the analysis. */
+export function useTotalRate(edges: readonly DesignEdge[]): number | null {
+  const analyzed = useSession(({ headline }) => totalRate(edges, (id) => edgeReport(headline, id)?.callsPerSecond));
+  return useUi(playbackSlice, ({ live }) => totalRate(edges, (id) => live?.edgeRates.get(id))) ?? analyzed;
 }
 
-interface EdgeChipProps {
-  readonly id: string;
-  readonly subject: string;
-  readonly label: string;
-  /** The label with line breaks. */
-  readonly text: string;
-  readonly x: number;
-  readonly y: number;
-  readonly scale: string;
-  /** Draws the chip in red, like its connection. */
-  readonly isAlert: boolean;
-  readonly onOpenChange: (isOpen: boolean) => void;
+function LineWithRate({ text, edges }: LabelTextProps): string {
+  return text.replace(rateSlot, formatRate(useTotalRate(edges)));
 }
 
-/** React events bubble through portals and would otherwise select or rename the connection. */
-const stop = (event: SyntheticEvent): void => event.stopPropagation();
-const stopPropagationProps = { onClick: stop, onDoubleClick: stop };
-
-/** A chip that shows an edge's inferred values. */
-const EdgeChip = memo(function EdgeChip(props: EdgeChipProps) {
-  const { id, subject, label, text, x, y, scale, isAlert, onOpenChange } = props;
-  // The menu previews the target's utilization, so it opens away from the target's card.
-  const targetX = useCanvasTools().canvas.getState().routes.get(id)?.points.at(-1)?.x ?? x;
-  return (
-    <EdgeLabelPortal>
-      <div
-        className={`nodrag nopan ${styles["chip"]}`}
-        style={{ transform: `translate(-50%, -50%) translate(${x}px, ${y}px) scale(${scale})` }}
-        data-chip-of={id}
-        data-state={isAlert ? "over" : undefined}
-        {...stopPropagationProps}
-      >
-        {/* The chip isn't a normal tab stop. tab-order.ts focuses it when the user tabs from the selected connection. */}
-        <GuessChip
-          type="connection"
-          record={id}
-          subject={subject}
-          label={label}
-          tabIndex={-1}
-          align={targetX < x ? "start" : "end"}
-          onOpenChange={onOpenChange}
-          onDecided={() => focusItem(id)}
-        >
-          {text}
-        </GuessChip>
-      </div>
-    </EdgeLabelPortal>
-  );
-});
+function ExpandedText({ text, edges }: LabelTextProps): string {
+  const rate = useTotalRate(edges);
+  return joinNonEmpty([text, rate !== null && formatRateOf(rate)], ", ");
+}

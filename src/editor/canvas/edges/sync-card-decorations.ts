@@ -4,7 +4,6 @@ import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/appearance/edg
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { definedFields, getOrCreate, sameEntries } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -70,7 +69,6 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
   const headline = shouldShowMetrics(state) ? state.headline : null;
   const { live } = uiStore(session).get(playbackSlice);
   const steps = uiStore(session).get(journeyHighlightSlice)?.path?.stepByNode;
-  const bottleneck = live === null ? headline && bottleneckOf(headline) : live.bottleneck;
   const expandedId = uiStore(session).get(expandedNodeSlice);
   const marks = uiStore(session).get(blastRadiusSlice)?.nodes;
   const decorations = new Map<string, CardDecorations>();
@@ -90,7 +88,7 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
             ),
           );
     const hasStep = steps?.has(node.id) === true;
-    const hasTag = node.id === bottleneck || status !== "normal" || Boolean(marks?.get(node.id)?.role);
+    const hasTag = status !== "normal" || Boolean(marks?.get(node.id)?.role);
     const card = shownAs.get(node.id);
     if (card !== undefined) {
       const others = decorations.get(card) ?? noDecorations;

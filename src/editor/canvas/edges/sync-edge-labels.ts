@@ -1,23 +1,22 @@
 import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
-import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelShape, labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { mapValues, sameEntries, sumBy } from "#src/core/util/collections.ts";
-import { formatRateOf } from "#src/core/util/format.ts";
+import { joinNonEmpty, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasState } from "../canvas-state.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
@@ -29,8 +28,10 @@ import { cardDecorationsSlice } from "./sync-card-decorations.ts";
 /** With up to this many edges, all labels are repositioned on every frame of a drag. */
 const maxEdgesForFullLayout = 60;
 const settleMs = 200;
+/** Reserves the space for a rate, so that labels stay in place while it changes. */
+export const rateSlot = "00000/s";
 
-type LabelPlacements = ReadonlyMap<string, LabelPlacement<ChipShape>>;
+type LabelPlacements = ReadonlyMap<string, LabelPlacement<LabelShape>>;
 
 /**
  * Keeps edge label positions up to date as nodes move and analysis results arrive. Labels are positioned together to
@@ -39,7 +40,7 @@ type LabelPlacements = ReadonlyMap<string, LabelPlacement<ChipShape>>;
 export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => void {
   let labelTexts: ReadonlyMap<string, string> = new Map();
   let scale = labelScaleAt(canvas.getState().unitsPerPixel);
-  let shapes: ReadonlyMap<string, readonly ChipShape[]> = new Map();
+  let shapes: ReadonlyMap<string, readonly LabelShape[]> = new Map();
   let placedRoutes: Routes = new Map();
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
   // If cards are compact, omit labels that don't fit instead of covering nodes.
@@ -83,13 +84,13 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     const latestTexts = collectLabelTexts(session, isCrowded(canvas.getState()));
     if (sameEntries(labelTexts, latestTexts)) return false;
     const cachedShapes = new Map([...labelTexts].map(([id, text]) => [text, shapes.get(id)]));
-    shapes = mapValues(latestTexts, (text) => cachedShapes.get(text) ?? shapesOf(text, scale));
+    shapes = mapValues(latestTexts, (text) => cachedShapes.get(text) ?? labelShapes(text, scale));
     labelTexts = latestTexts;
     return true;
   };
   const resize = (unitsPerPixel: number) => {
     scale = labelScaleAt(unitsPerPixel);
-    shapes = mapValues(labelTexts, (text) => shapesOf(text, scale));
+    shapes = mapValues(labelTexts, (text) => labelShapes(text, scale));
   };
   refreshLabelTexts();
   update();
@@ -101,8 +102,8 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
       shouldShowMetrics(current) !== shouldShowMetrics(before);
     if (hasChanged && refreshLabelTexts()) update();
   });
-  const stopPresentation = uiStore(session).subscribe(presentationSlice, (current, before) => {
-    if ((current === null) !== (before === null) && refreshLabelTexts()) update();
+  const stopNumbers = showAllNumbers.subscribe(() => {
+    if (refreshLabelTexts()) update();
   });
   const stopPlayback = uiStore(session).subscribe(playbackSlice, (current, before) => {
     if (current.live !== before.live && refreshLabelTexts()) update();
@@ -125,7 +126,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   return () => {
     clearTimeout(settleTimer);
     stopSession();
-    stopPresentation();
+    stopNumbers();
     stopPlayback();
     stopHighlight();
     stopDecorations();
@@ -140,7 +141,7 @@ function translateLabels(
   before: Routes,
   current: Routes,
 ): LabelPlacements {
-  const translated = new Map<string, LabelPlacement<ChipShape>>();
+  const translated = new Map<string, LabelPlacement<LabelShape>>();
   for (const [id] of changed) {
     const placement = labels.get(id);
     const offset = findRouteTranslation(before.get(id), current.get(id));
@@ -161,35 +162,27 @@ function isCrowded({ size, edges }: CanvasState): boolean {
   return size !== "whole" && size !== "medium" && edges.length > maxEdgesForCompactLabels;
 }
 
-function shapesOf(text: string, scale: number): readonly ChipShape[] {
-  const end = text.indexOf("\n");
-  return chipShapes(text.slice(0, end), text.slice(end + 1), scale);
-}
-
-/** Maps each edge to its inferred values and its label, joined by a newline. A string is cheap to compare and cache. */
 function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap<string, string> {
   const state = session.store.getState();
   const { design, headline } = state;
-  const hasMetrics = !hasOnlyNames && shouldShowMetrics(state);
-  const hasChips = uiStore(session).get(presentationSlice) === null;
+  const hasMetrics = (!hasOnlyNames || showAllNumbers.isOn()) && shouldShowMetrics(state);
+  const isQuiet = !showAllNumbers.isOn();
   const { live } = uiStore(session).get(playbackSlice);
   const highlight = uiStore(session).get(journeyHighlightSlice);
   const labelTexts = new Map<string, string>();
   const groups = displayedGroups(session);
   for (const edge of groups.design.edges.values()) {
     const merged = groups.merged.get(edge.id) ?? [];
-    const hasRate = shouldShowMetrics(state) && edge.drawnOnly !== true;
-    if (merged.length > (hasRate ? 0 : 1)) {
-      const rate = sumBy(merged, ({ id }) => edgeReport(headline, id)?.callsPerSecond ?? 0);
-      // This text only reserves the space for one line, so it has nothing to wrap at.
-      labelTexts.set(edge.id, `\n${(hasRate ? formatRateOf(rate) : "0 connections").replace(/\W/g, "t")}`);
-      continue;
-    }
     const metrics = edgeReport(headline, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
-    const { chip, label } = edgeTextOf(design, edge, metrics, { hasMetrics, hasChips, hitRatio, isCut, hasWrites });
-    if (chip + label !== "") labelTexts.set(edge.id, `${chip}\n${label}`);
+    const hasRate = hasMetrics && metrics !== undefined && !isCut && (!isQuiet || live !== null);
+    const label =
+      merged.length > 0
+        ? mergedEdgeLabel(merged)
+        : edgeTextOf(design, edge, metrics, { hasMetrics, isQuiet, hitRatio, isCut, hasWrites }).label;
+    const text = joinNonEmpty([hasRate && rateSlot, label], ", ");
+    if (text !== "") labelTexts.set(edge.id, text);
   }
   return labelTexts;
 }

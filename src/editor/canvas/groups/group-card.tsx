@@ -2,7 +2,8 @@ import { type JSX, memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { formatCardMetric, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
-import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { hasMetricText } from "#src/core/appearance/card-layout.ts";
+import { shownNumbers } from "#src/core/appearance/card-numbers.ts";
 import {
   enteringRate,
   type GroupAppearance,
@@ -28,17 +29,19 @@ import {
   presentationSlice,
 } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { textLevelOf } from "../detail-levels.ts";
 import { Badge, badgeTextOf } from "../journey/step-badge.tsx";
 import cardStyles from "../nodes/card.module.css";
 import { CardHeader } from "../nodes/card-header.tsx";
-import metricStyles from "../nodes/card-metrics.module.css";
-import { CardMetrics, renderBar, renderMetric } from "../nodes/card-metrics.tsx";
+import { CardMetrics, StepMetrics } from "../nodes/card-metrics.tsx";
 import { CardTagLabel } from "../nodes/card-tag.tsx";
+import { RiskIcon } from "../nodes/risk-icon.tsx";
 import { createCardSelector } from "../nodes/use-card.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { edgeReport } from "../report-by-id.ts";
@@ -74,9 +77,11 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   const isTarget = useCanvas(({ connection, dropTarget }) => connection?.hoveredNodeId === id || dropTarget === id);
   const isRenaming = useCanvas(({ renaming }) => renaming === id);
   const size = useCanvas((state) => (isRenaming ? textLevelOf(state.size) : state.size));
-  const { card } = appearance;
+  const isLive = useUi(playbackSlice, ({ live }) => live !== null);
+  const { card, contents, inventory } = appearance;
+  const shown = shownNumbers(card, useToggleValue(showAllNumbers) || isLive, hasMetrics && isOnPath === true);
   const level = textLevelOf(size);
-  const tag = tagAppearance(card, level);
+  const tag = tagAppearance(card);
   return (
     <div
       className={classNames(
@@ -91,7 +96,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
       )}
       data-category={card.category}
       data-sheets={!hasMetricText(level) || card.state === "down" ? 0 : sheetCount(card.machineCount)}
-      data-level={size}
+      data-shown={shown}
       title={size === "far" ? card.name : undefined}
     >
       <span id={descriptionId(id)} hidden>
@@ -102,14 +107,24 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
           <CardHeader
             node={record.name === undefined ? { ...record, name: card.name } : record}
             caption={card.caption}
-            countBadge={size === "whole" ? "" : card.countBadge}
+            subtitle={card.subtitle}
             level={size}
             isSketch={false}
-            hasNote={false}
-            severity={severity}
             isRenaming={isRenaming}
           />
-          <GroupBody appearance={appearance} level={size} hasRisk={severity !== null} />
+          <span className={styles["contents"]} title={inventory}>
+            {hasMetricText(level)
+              ? contents.map(({ category, kind, count }) => (
+                  <span key={category}>
+                    <ComponentTile kind={kind} size={18} />
+                    {formatCount(count)}
+                  </span>
+                ))
+              : card.caption}
+          </span>
+          <CardMetrics card={card} level={size} />
+          {shown === "step" && <StepMetrics ids={ids} level={size} />}
+          {size === "tiny" ? null : <RiskIcon id={id} severity={severity} className={cardStyles["risk"]} />}
           <ToggleButton
             id={id}
             isCollapsed
@@ -124,58 +139,9 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   );
 });
 
-interface GroupBodyProps {
-  readonly appearance: GroupAppearance;
-  readonly level: NodeDetailLevel;
-  readonly hasRisk: boolean;
-}
-
-/** A compact card has no space for both its contents and its metrics. Its last row is that of a component's card. */
-function GroupBody({ appearance, level, hasRisk }: GroupBodyProps): JSX.Element {
-  const { card, contents, inventory, worstName } = appearance;
-  const { throughput, status, bar } = card;
-  const isWhole = level === "whole";
-  const hasMetrics = throughput !== null || status !== null;
-  return (
-    <>
-      <div className={classNames(metricStyles["metrics"], styles["body"])}>
-        {!hasMetricText(level) ? (
-          <span className={styles["caption"]}>{card.caption}</span>
-        ) : isWhole || !hasMetrics ? (
-          <span className={styles["contents"]} title={inventory}>
-            {contents.map(({ category, kind, count }) => (
-              <span key={category}>
-                <ComponentTile kind={kind} size={18} />
-                {formatCount(count)}
-              </span>
-            ))}
-          </span>
-        ) : null}
-        {hasMetrics && hasMetricText(level) ? (
-          <>
-            <span className={styles["traffic"]}>{renderMetric(throughput)}</span>
-            <span className={styles["worst"]}>
-              <span className={styles["name"]} dir="auto" title={worstName}>
-                {worstName}
-              </span>
-              {isWhole ? renderMetric(status) : null}
-            </span>
-            {bar === null || !isWhole ? null : renderBar(bar)}
-          </>
-        ) : null}
-      </div>
-      {isWhole || !hasMetrics ? null : (
-        <div className={styles["lastRow"]}>
-          <CardMetrics card={{ ...card, throughput: null }} level={level} hasRisk={hasRisk} />
-        </div>
-      )}
-    </>
-  );
-}
-
 /** Returns text such as "Payments, collapsed group, 5 components, …, 300 per second in, Ledger 63% utilization". */
-function describeGroup({ card, inventory, worstName }: GroupAppearance, severity: Severity | null): string {
-  const { name, caption, throughput, status } = card;
+function describeGroup({ card, inventory }: GroupAppearance, severity: Severity | null): string {
+  const { name, caption, throughput, status, worstName } = card;
   const worst = status === null ? "" : `${worstName} ${formatCardMetric(status)}`.replace(/ util$/, " utilization");
   return [
     name,
@@ -184,7 +150,7 @@ function describeGroup({ card, inventory, worstName }: GroupAppearance, severity
     inventory,
     throughput === null ? "" : formatCardMetric(throughput).replace(/\w+\/s\b/, "per second"),
     worst.trim(),
-    tagOf(card)?.toLowerCase() ?? "",
+    tagOf(card)?.toLowerCase() ?? (card.isBottleneck ? "bottleneck" : ""),
     severity === null ? "" : `${severity} risk`,
   ]
     .filter((phrase) => phrase !== "")

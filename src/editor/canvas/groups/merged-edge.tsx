@@ -1,12 +1,11 @@
 import { type JSX, memo, useEffect, useMemo, useState } from "react";
-import { catalog } from "#library/catalog.ts";
 import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
-import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -25,11 +24,11 @@ import {
   liveEdgeState,
 } from "../edges/canvas-edge-appearance.ts";
 import styles from "../edges/edge.module.css";
-import { EdgeLabels } from "../edges/edge-labels.tsx";
+import { EdgeLabels, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
 import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
-import { edgeReport, nodeReport } from "../report-by-id.ts";
+import { nodeReport } from "../report-by-id.ts";
 import { groupsHiding } from "./hidden-selection.ts";
 import { setGroupsCollapsed } from "./toggle-groups.ts";
 
@@ -39,15 +38,12 @@ interface MergedEdgeProps {
   readonly selected: boolean;
 }
 
-const ignore = (): void => {};
-
 /** Renders the connections between a collapsed group and one other card as one line with their summed rate. */
 export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedEdgeProps): JSX.Element | null {
   const { id, source, target } = record;
   const { session, canvas } = useCanvasTools();
   const edges = useCanvas(({ groups }) => groups.merged.get(id)) ?? [record];
   const route = useCanvas(({ routes }) => routes.get(id));
-  const placement = useCanvas(({ labels }) => labels.get(id));
   const isFar = useCanvas(({ detail }) => detail !== "full");
   const isEditing = useCanvas(({ renaming }) => renaming === id);
   const headline = useSession((state) => state.headline);
@@ -60,6 +56,8 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   );
   const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
   const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
+  const ratedEdges = hasMetrics ? edges : [];
+  const rate = useTotalRate(ratedEdges);
   const [isHovered, setIsHovered] = useState(false);
   // A label belongs to one connection, so editing it first shows which.
   useEffect(() => {
@@ -80,20 +78,14 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
       return displayedEdgeState(edge, targetState, journeyEdges?.has(edge.id) === true);
     }),
   );
-  const rateOf = (edge: string) =>
-    live?.edgeRates.get(edge) ?? edgeReport(blast === null ? visibleReport : null, edge)?.callsPerSecond;
-  const label = mergedEdgeLabel(design, catalog, edges, rateOf);
-  const count = edges.length > 1 ? formatUnits(edges.length, "connection") : "";
-  const details = joinNonEmpty(unique([count, label]), ", ");
-  const isExpanded = selected || isHovered;
+  const label = mergedEdgeLabel(edges);
+  const ends = `${nameOf(design, source)} to ${nameOf(design, target)}`;
   const isDimmed = isUnchanged || isOffSlide;
   const path = roundedPath(points);
-  // The space for a rate is reserved with a placeholder, so that the load slider doesn't move labels.
-  const lines = label === record.name ? placement?.shape.lines : [label].filter((line) => line !== "");
   return (
     <>
       <desc id={descriptionId(id)}>
-        {`${nameOf(design, source)} to ${nameOf(design, target)}, ${details.replace(/req\/s$|msg\/s$/, "per second")}`}
+        {joinNonEmpty([ends, label, rate !== null && formatRate(rate).replace("/s", " per second")], ", ")}
       </desc>
       <g
         className={classNames(styles["edge"], selected && styles["selected"], isDimmed && styles["dimmed"])}
@@ -118,16 +110,12 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
       {isFar ? null : (
         <EdgeLabels
           id={id}
-          subject=""
-          text={{ chip: "", label: isExpanded ? details : label }}
-          placement={placement && { ...placement, shape: { ...placement.shape, lines: lines ?? [] } }}
+          text={label}
           midpoint={route.label}
-          isExpanded={isExpanded}
-          hasRate={false}
-          isChipPinned={false}
+          isExpanded={selected || isHovered}
+          edges={ratedEdges}
           isAlert={state === "over"}
           isDimmed={isDimmed}
-          onChipOpenChange={ignore}
         />
       )}
     </>

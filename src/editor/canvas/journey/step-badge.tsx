@@ -1,6 +1,5 @@
 import { useShallow } from "zustand/react/shallow";
-import { hasMetricText } from "#src/core/appearance/card-layout.ts";
-import { describeStep, formatStepLatency, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { describeStep, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas } from "../canvas-context.ts";
@@ -8,7 +7,6 @@ import styles from "./step-badge.module.css";
 
 interface BadgeText {
   readonly label: string;
-  readonly latency: string;
   readonly description: string;
   /** True if a slower parallel step hides this step's latency. */
   readonly isHidden: boolean;
@@ -17,7 +15,7 @@ interface BadgeText {
 export function badgeTextOf(step: JourneyStep | undefined): BadgeText | null {
   if (step === undefined) return null;
   const { label, hiddenMs } = step;
-  return { label, latency: formatStepLatency(step), description: describeStep(step), isHidden: hiddenMs !== null };
+  return { label, description: describeStep(step), isHidden: hiddenMs !== null };
 }
 
 /** Shows a component's step in the highlighted journey. It positions itself on the card's top left corner. */
@@ -29,9 +27,8 @@ export function StepBadge({ id }: { readonly id: string }) {
   return text === null ? null : <Badge {...text} />;
 }
 
-export function Badge({ label, latency, description, isHidden }: BadgeText) {
+export function Badge({ label, description, isHidden }: BadgeText) {
   const size = useCanvas((state) => state.size);
-  const hasLatency = latency !== "" && size !== "far" && hasMetricText(size);
   return (
     <span
       className={styles["badge"]}
@@ -42,8 +39,7 @@ export function Badge({ label, latency, description, isHidden }: BadgeText) {
       data-size={size}
       data-parallel={isHidden || undefined}
     >
-      <span className={styles["number"]}>{label}</span>
-      {hasLatency ? <span className={styles["latency"]}>{latency}</span> : null}
+      {label}
     </span>
   );
 }

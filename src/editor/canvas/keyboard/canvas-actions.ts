@@ -5,6 +5,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
+import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
@@ -17,7 +18,6 @@ import { startEditing } from "../text/start-editing.ts";
 import { grid, snapping, wheelZooms } from "./canvas-preferences.ts";
 import { edgeActions } from "./edge-actions.ts";
 import { focusedCanvasActions, requireCaller, requireNode } from "./focused-canvas-actions.ts";
-import { metricsAction } from "./metrics-action.ts";
 import { toolActions } from "./tool-actions.ts";
 
 const requireSelection = ({ selectedNodes, selectedEdges }: SessionState) =>
@@ -45,7 +45,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
   const state = session.store.getState;
   const firstSelectedNode = () => [...state().selectedNodes][0] ?? null;
   return [
-    metricsAction(tools),
     {
       id: "zoom-in",
       name: "Zoom in",
@@ -83,6 +82,14 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       keywords: ["grid", "background"],
       isOn: grid.isOn,
       run: grid.toggle,
+    },
+    {
+      id: "show-all-numbers",
+      name: "Show all numbers",
+      group: "view",
+      keywords: ["rates", "utilization", "labels", "quiet"],
+      isOn: showAllNumbers.isOn,
+      run: showAllNumbers.toggle,
     },
     {
       id: "logos",

@@ -58,8 +58,9 @@ export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void
       const chipOf = event.target.closest(chipSelector)?.getAttribute("data-chip-of") ?? null;
       if (chipOf === null && !event.target.matches(itemSelector)) return;
       const current = pendingFocusId ?? chipOf ?? itemIdAt(event.target) ?? "";
-      // Only the selected connection's chip is a tab stop, so chips don't lengthen the tab sequence.
-      if (step === 1 && chipOf === null && tools.session.store.getState().selectedEdges.has(current)) {
+      // Only the selected item's chip is a tab stop, so chips don't lengthen the tab sequence.
+      const { selectedNodes, selectedEdges } = tools.session.store.getState();
+      if (step === 1 && chipOf === null && (selectedNodes.has(current) || selectedEdges.has(current))) {
         const chip = frame?.querySelector<HTMLElement>(`[data-chip-of="${CSS.escape(current)}"] button`);
         if (chip != null) {
           event.preventDefault();
@@ -81,6 +82,8 @@ export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void
 
     function onFocusIn({ target, relatedTarget }: FocusEvent): void {
       pendingFocusId = null;
+      if (target instanceof SVGElement && target.matches(":focus-visible"))
+        tools.canvas.setState({ focusedEdge: itemIdAt(target) });
       const isFromOutside = !(
         relatedTarget instanceof Element && relatedTarget.matches(`${itemSelector}, ${chipSelector} button`)
       );
@@ -89,16 +92,22 @@ export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void
       if (first !== undefined && first !== itemIdAt(target)) go(first);
     }
 
+    function onFocusOut(): void {
+      if (tools.canvas.getState().focusedEdge !== null) tools.canvas.setState({ focusedEdge: null });
+    }
+
     const resetStep = () => {
       step = 0;
     };
     document.addEventListener("keydown", onKeyDown);
     document.addEventListener("keyup", resetStep);
     frame.addEventListener("focusin", onFocusIn);
+    frame.addEventListener("focusout", onFocusOut);
     return () => {
       document.removeEventListener("keydown", onKeyDown);
       document.removeEventListener("keyup", resetStep);
       frame.removeEventListener("focusin", onFocusIn);
+      frame.removeEventListener("focusout", onFocusOut);
     };
   }, [tools, frame]);
 }

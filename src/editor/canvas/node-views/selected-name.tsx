@@ -1,7 +1,6 @@
 import type { ReactElement } from "react";
 import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas } from "../canvas-context.ts";
 import { isCard } from "../canvas-store.ts";
@@ -16,12 +15,11 @@ const label = { fontSize: 13, offset: 26 };
 export function SelectedName(): ReactElement | null {
   const size = useCanvas((state) => state.size);
   const [id = ""] = useSession((state) => state.selectedNodes);
-  const hasRisk = useWorstSeverity(id) !== null;
   const name = useSession((state) => {
     const node = state.design.nodes.get(id);
     if (node?.name === undefined || state.selectedNodes.size > 1) return null;
     if (size === "far") return node.name;
-    const options = { level: size, isSketch: !shouldShowMetrics(state), hasRisk };
+    const options = { level: size, isSketch: !shouldShowMetrics(state) };
     return isCard(node) && layoutName(node.name, options).isTruncated ? node.name : null;
   });
   return name === null ? null : <NameLabel id={id} name={name} />;

@@ -1,76 +1,79 @@
 import type { ReactElement } from "react";
-import { barAt, type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
-import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
-import { classNames } from "#src/editor/widgets/class-names.ts";
+import { catalog } from "#library/catalog.ts";
+import type { CardAppearance, CardMetric } from "#src/core/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/core/appearance/card-facts.ts";
+import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { fitRow, type NumberRow, numberRows } from "#src/core/appearance/card-numbers.ts";
+import type { Bar } from "#src/core/appearance/shard-bars.ts";
+import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./card-metrics.module.css";
 
 interface CardMetricsProps {
   readonly card: CardAppearance;
   readonly level: NodeDetailLevel;
-  /** A compact card shows its risk icon beside the metrics. */
-  readonly hasRisk: boolean;
 }
 
-export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactElement {
-  const { throughput, status, shardBars } = card;
-  const bar = barAt(card, level);
-  if (level !== "whole") {
-    return (
-      <div className={classNames(styles["compact"], hasMetricText(level) && hasRisk && styles["besideRisk"])}>
-        {bar === null ? null : renderBar(bar)}
-        {hasMetricText(level) ? renderMetric(compactMetricOf(card)) : null}
-      </div>
-    );
-  }
-  if (shardBars !== null) {
-    return (
-      <div className={styles["sharded"]}>
-        {renderMetric(status)}
-        {renderShardBars(shardBars)}
-      </div>
-    );
-  }
+/** A card's bar and numbers. CSS reveals the numbers, so hovering renders nothing. */
+export function CardMetrics({ card, level }: CardMetricsProps): ReactElement {
+  const bars = card.shardBars ?? (card.bar === null ? [] : [card.bar]);
   return (
-    <div className={styles["metrics"]}>
-      {renderMetric(throughput) ?? <span />}
-      {renderMetric(status)}
-      {bar === null ? null : renderBar(bar)}
+    <>
+      <div className={styles["bar"]}>{bars.map(renderBar)}</div>
+      <div className={styles["numbers"]} data-numbers="">
+        {numberRows(card, level).map(renderRow)}
+      </div>
+    </>
+  );
+}
+
+interface StepMetricsProps {
+  /** The card's own ID, and then those of the components that it hides. */
+  readonly ids: readonly string[];
+  readonly level: NodeDetailLevel;
+}
+
+/** The selected journey's rate and latency at a card. */
+export function StepMetrics({ ids, level }: StepMetricsProps): ReactElement | null {
+  // Every report has a new path.
+  const path = useUi(journeyHighlightSlice)?.path;
+  const { design, report } = useSessionCommands().store.getState();
+  if (!path) return null;
+  const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
+  return (
+    <div className={styles["step"]} data-step-numbers="">
+      {renderRow(fitRow(stepNumbers(report, path, ids, rateNoun), level), 0)}
     </div>
   );
 }
 
-export function renderMetric(metric: CardMetric | null): ReactElement | null {
-  if (metric === null) return null;
-  const { prefix = "", value, label, state = "ok" } = metric;
+function renderRow([left, right]: NumberRow, key: number): ReactElement {
+  return (
+    <div key={key} className={styles["row"]}>
+      {renderMetric(left)}
+      {renderMetric(right)}
+    </div>
+  );
+}
+
+function renderMetric(metric: CardMetric | null): ReactElement {
+  if (metric === null) return <span />;
+  const { prefix, value, label, state = "ok" } = metric;
   return (
     <span className={styles[state]}>
-      {prefix === "" ? null : `${prefix} `}
+      {prefix && `${prefix} `}
       <b>{value}</b>
       {` ${label}`}
     </span>
   );
 }
 
-export function renderBar({ fill, state }: Bar): ReactElement {
+function renderBar({ fill, state }: Bar, key: number): ReactElement {
   return (
-    <span className={styles["track"]}>
-      {fill === 0 ? null : (
-        <span className={classNames(styles["fill"], styles[state])} style={{ width: `${100 * fill}%` }} />
-      )}
-    </span>
-  );
-}
-
-function renderShardBars(bars: readonly Bar[]): ReactElement {
-  return (
-    <span className={styles["shards"]} style={{ gridAutoColumns: `minmax(0, ${shardBarWidth(bars.length)}px)` }}>
-      {bars.map(({ fill, state }, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: A shard's index is its identity.
-        <span key={index} className={styles["shard"]}>
-          <span className={classNames(styles["fill"], styles[state])} style={{ height: `${100 * fill}%` }} />
-        </span>
-      ))}
+    <span key={key} className={styles["track"]} data-bar={state}>
+      {fill === 0 ? null : <span className={styles["fill"]} style={{ width: `${100 * fill}%` }} />}
     </span>
   );
 }

@@ -15,20 +15,15 @@ export const CardTagLabel = memo(function CardTagLabel({
   state,
   size,
 }: CardTagLabelProps): ReactElement | null {
-  const isFar = size === "far";
-  // A far card shows the other states with its fill and border.
-  if (isFar && icon !== "Bottleneck") return null;
+  // A far card shows its state with its fill and border.
+  if (size === "far") return null;
   const { outline, mark } = tagIcons[icon];
   return (
-    <span
-      className={classNames(styles["tag"], styles[state], styles[size])}
-      title={isFar ? text : undefined}
-      data-tag={icon}
-    >
+    <span className={classNames(styles["tag"], styles[state], styles[size])} data-tag={icon}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <path d={outline + mark} />
       </svg>
-      {isFar ? null : text}
+      {text}
     </span>
   );
 });

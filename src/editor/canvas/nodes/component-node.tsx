@@ -1,8 +1,9 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { barAt, tagAppearance } from "#src/core/appearance/card-appearance.ts";
+import { tagAppearance } from "#src/core/appearance/card-appearance.ts";
 import { hasMetricText } from "#src/core/appearance/card-layout.ts";
+import { shownNumbers } from "#src/core/appearance/card-numbers.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -11,9 +12,11 @@ import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useIsExpanded } from "#src/editor/shared/shard-view.ts";
 import { blastRadiusSlice, nodeNotesSlice, outlinesSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { useCanvas } from "../canvas-context.ts";
 import { type ScreenSize, textLevelOf } from "../detail-levels.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
@@ -25,7 +28,7 @@ import { NameEditor } from "../text/name-editor.tsx";
 import { describeNodeForScreenReader } from "../text/screen-reader-text.ts";
 import styles from "./card.module.css";
 import { CardHeader } from "./card-header.tsx";
-import { CardMetrics } from "./card-metrics.tsx";
+import { CardMetrics, StepMetrics } from "./card-metrics.tsx";
 import { CardTagLabel } from "./card-tag.tsx";
 import nodeStyles from "./node.module.css";
 import { RiskIcon } from "./risk-icon.tsx";
@@ -46,6 +49,9 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const impact = useUi(blastRadiusSlice, (blast) => (blast === null ? undefined : (blast.nodes.get(id) ?? null)));
   const isDimmed = useIsDimmed(id);
   const journeyRole = useJourneyRole(id);
+  const hasAllNumbers = useToggleValue(showAllNumbers);
+  // An interview shows a journey without its metrics.
+  const hasReport = useSession(({ report }) => report !== null);
   const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const isRenaming = useCanvas((state) => state.renaming === id);
@@ -68,6 +74,8 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
       isExpanded={isExpanded}
       severity={severity}
       note={note}
+      hasNumbers={hasAllNumbers || live !== undefined || Boolean(impact)}
+      isOnPath={hasReport && journeyRole === "on-path"}
       isRenaming={isRenaming}
       className={classNames(
         journeyRole === "on-path" && styles["onPath"],
@@ -82,7 +90,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
         <ExpandedShards
           id={id}
           selected={selected}
-          riskIcon={severity === null ? null : <RiskIcon id={id} severity={severity} />}
+          riskIcon={<RiskIcon id={id} severity={severity} />}
           nameEditor={isRenaming ? <NameEditor id={id} name={node.name ?? id} className={styles["editor"]} /> : null}
         />
       ) : null}
@@ -99,6 +107,8 @@ interface CardProps {
   readonly severity: Risk["severity"] | null;
   /** Replaces the caption of a sketch. */
   readonly note: string | undefined;
+  readonly hasNumbers: boolean;
+  readonly isOnPath: boolean;
   readonly isRenaming: boolean;
   readonly className: string | undefined;
   readonly children: ReactNode;
@@ -108,14 +118,16 @@ interface CardProps {
  * Renders again on every step of the load slider. Store subscriptions cost more than rendering, so it has only one, and
  * it gets its other elements as children.
  */
-function Card({ sources, size, isExpanded, severity, note, isRenaming, className, children }: CardProps): ReactElement {
+function Card(props: CardProps): ReactElement {
+  const { sources, size, isExpanded, severity, note, hasNumbers, isOnPath, isRenaming, className, children } = props;
   const { node, kind } = sources;
   const card = useCard(sources);
   const isSketch = isSketched(sources);
   const level = textLevelOf(size);
-  const tag = tagAppearance(card, level);
+  const tag = tagAppearance(card);
+  const shown = shownNumbers(card, hasNumbers, isOnPath);
   const hasFace = size !== "far" && !isExpanded;
-  const isNameOnly = isSketch || (!hasMetricText(level) && barAt(card, level) === null);
+  const isNameOnly = isSketch || card.isSource;
   return (
     <div
       className={classNames(
@@ -127,6 +139,7 @@ function Card({ sources, size, isExpanded, severity, note, isRenaming, className
         className,
       )}
       title={size === "far" ? card.name : undefined}
+      data-shown={shown}
       data-role={card.mark?.role}
       data-category={card.category}
       data-sheets={hasFace && hasMetricText(level) && card.state !== "down" ? sheetCount(card.machineCount) : 0}
@@ -138,15 +151,18 @@ function Card({ sources, size, isExpanded, severity, note, isRenaming, className
         <div className={styles["face"]}>
           <CardHeader
             node={node}
-            caption={isSketch ? (note ?? card.caption) : card.caption}
-            countBadge={size === "whole" && tag !== null ? "" : card.countBadge}
+            caption={card.caption}
+            subtitle={card.subtitle}
+            zones={card.zones}
+            isSource={card.isSource}
             level={size}
             isSketch={isSketch}
-            hasNote={isSketch && note !== undefined}
-            severity={severity}
+            note={isSketch ? note : undefined}
             isRenaming={isRenaming}
           />
-          {isNameOnly ? null : <CardMetrics card={card} level={size} hasRisk={severity !== null} />}
+          {isNameOnly ? null : <CardMetrics card={card} level={size} />}
+          {isNameOnly || shown !== "step" ? null : <StepMetrics ids={[node.id]} level={size} />}
+          {size === "tiny" ? null : <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />}
         </div>
       )}
       {children}

@@ -8,19 +8,20 @@ import styles from "./risk-icon.module.css";
 
 interface RiskIconProps {
   readonly id: string;
-  readonly severity: Risk["severity"];
+  readonly severity: Risk["severity"] | null;
   readonly className?: string | undefined;
 }
 
-/** Shows the severity of a node's worst risk. Clicking opens its risks. Keyboard users open them from the context menu. */
-export function RiskIcon({ id, severity, className }: RiskIconProps): ReactElement {
+/** Marks a high or critical risk. Clicking opens its risks. Keyboard users open them from the context menu. */
+export function RiskIcon({ id, severity, className }: RiskIconProps): ReactElement | null {
   const { session } = useCanvasTools();
-  const { outline, mark, isFilled } = riskIcons[severity];
+  const icon = severity && riskIcons[severity];
+  if (!icon) return null;
   return (
     <button
       type="button"
       tabIndex={-1}
-      className={classNames(styles["icon"], isFilled && styles["filled"], className, "nodrag", "nopan")}
+      className={classNames(styles["icon"], className, "nodrag", "nopan")}
       data-severity={severity}
       title={`Show risks (worst: ${severity})`}
       onPointerDown={(event) => event.stopPropagation()}
@@ -30,8 +31,8 @@ export function RiskIcon({ id, severity, className }: RiskIconProps): ReactEleme
       }}
     >
       <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path className={styles["outline"]} d={outline} />
-        <path className={styles["mark"]} d={mark} />
+        <path className={styles["outline"]} d={icon.outline} />
+        <path className={styles["mark"]} d={icon.mark} />
       </svg>
     </button>
   );

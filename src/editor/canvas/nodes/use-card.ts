@@ -1,7 +1,12 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { blastRadiusAppearance } from "#src/core/appearance/blast-radius-appearance.ts";
-import { type CardAppearance, cardAppearance, sketchAppearance } from "#src/core/appearance/card-appearance.ts";
+import {
+  type CardAppearance,
+  cardAppearance,
+  sketchAppearance,
+  withCaption,
+} from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
 import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
 import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
@@ -73,7 +78,7 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     if (card !== null && inputs.every((input, index) => input === lastInputs[index])) return card;
     lastInputs = inputs;
     let next = cardAppearance(node, kind, { facts, metrics, reportFacts, isBottleneck, blockerName });
-    if (caption !== null) next = { ...next, caption };
+    if (caption !== null) next = withCaption(next, caption);
     if (impact !== undefined) next = blastRadiusAppearance(next, impact);
     else if (live !== undefined) next = liveAppearance(next, live, facts.rateNoun, reportFacts?.shards);
     card = shareStructure(card, next);

@@ -4,11 +4,9 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { resetRoute } from "#src/core/editing/journeys/call-commands.ts";
-import { GuessMenu } from "#src/editor/shared/guess-menu.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Menu } from "#src/editor/widgets/menu.tsx";
-import { Popover } from "#src/editor/widgets/popover.tsx";
 import { forEachOf } from "./row-commands.ts";
 import styles from "./sequence.module.css";
 import type { RowDrag } from "./use-row-drag.ts";
@@ -88,30 +86,19 @@ interface ChipButtonProps {
 }
 
 export function ChipButton({ chip, zoom, isTabStop, onToggle }: ChipButtonProps): ReactElement | null {
-  const { text, box, toggle, isExpanded = false, guessedEdge } = chip;
-  const [isOpen, setOpen] = useState(false);
-  // The menu compares the metrics of each alternative.
-  const isRedacted = useSession(({ redaction }) => redaction !== null);
+  const { text, box, toggle, isExpanded = false } = chip;
+  if (toggle === undefined) return null;
   const height = minTargetPx / zoom;
-  const shared = {
-    className: styles["chip"],
-    style: boxStyle({ ...box, y: box.y + (box.height - height) / 2, height }),
-    tabIndex: isTabStop ? 0 : -1,
-  };
-  if (toggle !== undefined)
-    return (
-      <button type="button" {...shared} aria-label={text} aria-expanded={isExpanded} onClick={() => onToggle(toggle)} />
-    );
-  if (guessedEdge === undefined || isRedacted) return null;
   return (
-    <Popover
-      label={`Guess: ${text}`}
-      open={isOpen}
-      onOpenChange={setOpen}
-      trigger={<button type="button" {...shared} aria-label={`${text}, guess`} />}
-    >
-      <GuessMenu type="connection" record={guessedEdge} onClose={() => setOpen(false)} />
-    </Popover>
+    <button
+      type="button"
+      className={styles["chip"]}
+      style={boxStyle({ ...box, y: box.y + (box.height - height) / 2, height })}
+      tabIndex={isTabStop ? 0 : -1}
+      aria-label={text}
+      aria-expanded={isExpanded}
+      onClick={() => onToggle(toggle)}
+    />
   );
 }
 

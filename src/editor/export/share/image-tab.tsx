@@ -5,11 +5,12 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
-import { preferences, setImagePreferences } from "#src/editor/ui-store/preferences.ts";
+import { preferences, setImagePreferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
+import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { copyForGitHub, copyPng, downloadPng, downloadSvg } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
@@ -31,6 +32,7 @@ export function ImageTab() {
   const highlight = useUi(journeyHighlightSlice);
   const focus = useUi(focusSlice);
   const hasMetrics = useSession(shouldShowMetrics);
+  const hasAllNumbers = useToggleValue(showAllNumbers);
   const [view, setView] = useState(useUi(isSequenceOpenSlice) ? "sequence" : "diagram");
   const selected = useSession(() => selectedSequence(session));
   const sequence = view === "sequence" ? selected : null;
@@ -41,7 +43,14 @@ export function ImageTab() {
           <SegmentedControl label="View" value={view} options={views} onChange={setView} />
         </div>
       )}
-      <DiagramPreview design={design} image={image} highlight={highlight} focus={focus} sequence={sequence} />
+      <DiagramPreview
+        key={String(hasAllNumbers)}
+        design={design}
+        image={image}
+        highlight={highlight}
+        focus={focus}
+        sequence={sequence}
+      />
       <div className={styles["imageOptions"]}>
         <div>
           <span aria-hidden="true">Theme</span>
@@ -73,6 +82,9 @@ export function ImageTab() {
               checked={image.hasLegend}
               onChange={(hasLegend) => setImagePreferences({ hasLegend })}
             />
+          )}
+          {sequence === null && hasMetrics && (
+            <SwitchField label="Show all numbers" checked={hasAllNumbers} onChange={showAllNumbers.toggle} />
           )}
           {sequence === null && highlight !== null && hasMetrics && (
             <SwitchField

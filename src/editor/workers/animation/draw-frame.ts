@@ -17,7 +17,7 @@ const blankCard: CardAppearance = {
   caption: "",
   category: "external",
   machineCount: 1,
-  countBadge: "",
+  subtitle: "",
   state: "ok",
   isBottleneck: false,
   ...noMetrics,
@@ -49,15 +49,15 @@ export function createFrameRenderer(
   }
 
   function drawNode(id: string, { x, y, width }: Box, live: LiveNode): void {
-    const { inset: padding, baseline, baselineWithoutBar, barTop } = metricsLayout;
+    const { inset: padding, baseline, barTop } = metricsLayout;
     const [left, contentWidth] = [x + padding, width - 2 * padding];
     const { state, throughput, status, bar } = liveAppearance(blankCard, live, request.rateNouns.get(id) ?? "req");
     if (state === "down") {
       drawBar(left, y + 49, contentWidth, 21, palette.over);
-      drawText("Down", left + contentWidth / 2, y + baselineWithoutBar, palette.onOver, "center");
+      drawText("Down", left + contentWidth / 2, y + 64, palette.onOver, "center");
       return;
     }
-    const textY = y + (bar === null ? baselineWithoutBar : baseline);
+    const textY = y + baseline;
     const statusInk = { ok: palette.ink, near: palette.nearText, over: palette.overText }[status?.state ?? "ok"];
     if (throughput !== null) drawText(formatCardMetric(throughput), left, textY, palette.ink);
     if (status !== null) drawText(formatCardMetric(status), left + contentWidth, textY, statusInk, "right");

@@ -85,7 +85,7 @@ export function flowsDown(design: Design, boxes: ReadonlyMap<string, Box>): bool
 export function labelShapesOf(design: Design, edge: DesignEdge): readonly LabelShape[] {
   const { label } = edgeTextOf(design, edge, undefined, {
     hasMetrics: true,
-    hasChips: false,
+    isQuiet: false,
     hitRatio: null,
     isCut: false,
   });

@@ -200,22 +200,18 @@ function drawArrow(
 }
 
 function drawChip(
-  { text, box, guessedEdge, toggle, isExpanded, isOverload }: SequenceChip,
+  { text, box, toggle, isExpanded, isOverload }: SequenceChip,
   isEditable: boolean,
   palette: DiagramPalette,
 ): string {
   const { size } = sequenceFonts.chip;
   const middle = box.y + box.height / 2;
-  const isGuess = guessedEdge !== undefined;
   const ink = isOverload ? palette.overText : toggle === undefined ? palette.ink : palette.muted;
-  const outline = isGuess
-    ? `stroke="${palette.muted}" stroke-dasharray="3 2"`
-    : `stroke="${isOverload ? palette.over : palette.edge}" stroke-opacity="0.45"`;
+  const outline = `stroke="${isOverload ? palette.over : palette.edge}" stroke-opacity="0.45"`;
   const chevron = `M${num(box.x + box.width - 11)} ${middle}${isExpanded ? "m-3 -1.5l3 3l3 -3" : "m-1 -3l3 3l-3 3"}`;
   return [
     svgRect(box, box.height / 2, `fill="${isOverload ? palette.overWash : palette.panel}" ${outline}`),
-    isGuess ? svgText(box.x + 8, baselineAt(middle, size), "?", { size, ink, isStrong: true }) : "",
-    svgText(box.x + (isGuess ? 19 : 7.5), baselineAt(middle, size), text, { size, ink }),
+    svgText(box.x + 7.5, baselineAt(middle, size), text, { size, ink }),
     isEditable && toggle !== undefined ? `<path d="${chevron}" fill="none" stroke="${ink}" stroke-width="1.2"/>` : "",
   ].join("");
 }
