@@ -7,6 +7,7 @@ import { intervalReport } from "#src/core/uncertainty/interval-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { askQuestions } from "./ask-questions.ts";
+import { leadAnswer } from "./lead-answer.ts";
 import { measurementsField } from "./prepare.ts";
 import { allWarnings } from "./read-warnings.ts";
 import type { Analysis } from "./types.ts";
@@ -25,6 +26,7 @@ export function analysisJson(state: SolvedState, shown: AnalysisReport, source: 
   const likely = likelyRanges(state, { shown });
   return {
     ...withHandledBy(design, shown),
+    answer: leadAnswer(state, shown),
     warnings: allWarnings(source, shown),
     guesses: analyzeGuesses(state, shown),
     questions: askQuestions(state, likely),

@@ -29,13 +29,14 @@ function focusOptions(design: Design, report: RoutingReport, focus: Focus): Pick
 
 /** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */
 export function drawDesign(design: Design, options: DrawOptions, withSource: boolean): string {
-  const { theme = "light", background = "canvas", title = false, legend = false } = options;
+  const { theme = "light", background = "canvas", title = false, legend = false, allNumbers = false } = options;
   if (!imageThemes.includes(theme)) throwInvalidValue("theme", `is ${theme}`, '"light" or "dark"');
   if (!imageBackgrounds.includes(background))
     throwInvalidValue("background", `is ${background}`, '"canvas", "white", or "transparent"');
   if (typeof title !== "string" && typeof title !== "boolean")
     throwInvalidValue("title", `is ${title}`, "a string or a boolean");
   if (typeof legend !== "boolean") throwInvalidValue("legend", `is ${legend}`, "a boolean");
+  if (typeof allNumbers !== "boolean") throwInvalidValue("allNumbers", `is ${allNumbers}`, "a boolean");
   if (options.journey !== undefined) {
     if (options.focus !== undefined || legend)
       throwInvalidValue("journey", `can't be combined with ${legend ? "legend" : "focus"}`, "only one of them");
@@ -54,6 +55,7 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
     background,
     title: title === true ? design.name : title || "",
     hasLegend: legend,
+    hasAllNumbers: allNumbers,
     logos: allLogos,
     withSource,
   });

@@ -9,10 +9,9 @@ export interface Analysis {
   /** With `scale`, the load that auto-sized counts are for. Absent if it's peak load. */
   readonly sizingLoad?: number;
   readonly verdict: Verdict;
-  /**
-   * The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts. Null if there is
-   * none.
-   */
+  /** The sentence that `analyze` opens with, and up to three alternative fixes. Both are display text. */
+  readonly answer: { readonly text: string; readonly fixes: readonly string[] };
+  /** The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts, if any. */
   readonly loadLimit: {
     /**
      * Multiple of the peak load, just below the point where `cause` occurs. 0 if a latency SLO is missed at any load.

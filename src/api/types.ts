@@ -145,6 +145,8 @@ export interface DrawOptions extends Circumstances {
   readonly title?: string | boolean;
   /** Adds a legend of the styles that the diagram uses. */
   readonly legend?: boolean;
+  /** Shows every rate and utilization. By default, only components above 70% utilization show them. */
+  readonly allNumbers?: boolean;
   /** The name or ID of a component to draw with only its neighbors, or of a journey to draw alone. */
   readonly focus?: string;
   /** The name or ID of a journey to draw as a sequence diagram. You can't combine it with `focus` or `legend`. */

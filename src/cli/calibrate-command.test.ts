@@ -33,7 +33,7 @@ test("writes a design whose analysis matches the load test, without the result's
   expect(await calibrateFile(design, [result], { out, check: true }, print)).toBe(0);
   expect(printed.pop()).toContain("journey browse by adjusting api");
   expect(readFileSync(out, "utf8")).toContain('"source": "JMeter: run.jtl"');
-  await analyze(out, { load: 1 }, print);
+  await analyze(out, { load: 1, all: true }, print);
   expect(printed.pop()).toMatch(/Predicted and measured.* p50 +29\sms +2[89]/s);
 });
 

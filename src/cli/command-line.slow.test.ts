@@ -155,9 +155,9 @@ describe("analyze", () => {
   test("lists the assumed values, and the risks that a scenario adds", () => {
     const file = inFolder("unstated.line.txt");
     writeFileSync(file, "users 100/s -> api");
-    expect(plimsoll("analyze", file).stdout).toMatch(/Measure next: API capacity.*Set capacityPerSecond in node/);
-    expect(plimsoll("analyze", "shop.plimsoll.json").stdout).not.toContain("With this scenario");
-    const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--scenario", "rush");
+    expect(plimsoll("analyze", file, "--all").stdout).toMatch(/Measure next: API capacity.*Set capacityPerSecond/);
+    expect(plimsoll("analyze", "shop.plimsoll.json", "--all").stdout).not.toContain("With this scenario");
+    const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--scenario", "rush", "--all");
     expect(stdout).toMatch(
       /With this scenario:\n\d new risks?.*\n\n {2}- New \(\w+\): .*Load [\d.]+×\. Traffic to \S+ changed from 100\sreq\/s to \d+\sreq\/s/,
     );
@@ -251,7 +251,7 @@ describe("output files", () => {
     expect(readFileSync(inFolder("mine.svg"), "utf8")).toMatch(/^<svg .*prefers-color-scheme:dark/s);
     expect(plimsoll("report", "shop.plimsoll.json", "--out", "other.html", "--paper", "Letter").status).toBe(0);
     expect(readFileSync(inFolder("other.html"), "utf8")).toMatch(/^<!doctype html>.*@page\{size:letter;/s);
-    expect(readFileSync(inFolder("mine.md"), "utf8")).toMatch(/\*\*PASS: Meets (?:all|both|its)/);
+    expect(readFileSync(inFolder("mine.md"), "utf8")).toMatch(/\*\*PASS: Handles .* meets (?:all|both|its)/);
   });
 
   test("convert reads and writes the text syntax, and reports the location of a warning", () => {
@@ -291,8 +291,10 @@ describe("Unix conventions", () => {
       plimsoll("analyze", "shop.plimsoll.json", "--json").stdout,
     );
     expect(JSON.parse(run(["convert", "-", "-"], { input }).stdout)).toEqual(shop(50));
-    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(/\*\*PASS: Meets (?:all|its)/);
-    expect(run(["report", "-", "--out", "-"], { input }).stdout).toMatch(/\*\*PASS: Meets (?:all|its)/);
+    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(
+      /\*\*PASS: Handles .* meets (?:all|its)/,
+    );
+    expect(run(["report", "-", "--out", "-"], { input }).stdout).toMatch(/\*\*PASS: Handles .* meets (?:all|its)/);
     expect(run(["render", "-", "--out", "-"], { input }).stdout).toMatch(/^<svg .*<\/svg>\s*$/s);
     const { status, stderr } = run(["analyze", "-"], { input: "{" });
     expect([status, stderr]).toEqual([2, expect.stringMatching(/^-:1:\d: \$.*; expected /)]);
@@ -386,14 +388,15 @@ describe("catalog and templates", () => {
   });
 });
 
-test("analyze counts the risks and lists the top seven by section, or all of them with --all", () => {
+test("analyze lists the top three risks, or all of them by section with --all", () => {
   const file = inFolder("chain.line.txt");
   writeFileSync(file, `users 100/s -> ${[..."abcdefgh"].map((name) => `${name} service x1`).join(" -> ")}`);
-  const { stdout } = plimsoll("analyze", file);
+  const { stdout } = plimsoll("analyze", file, "--all");
   expect(stdout).toMatch(/\n3 risks\..*\(and 7 similar\).*8 single points of failure in total.*Hint: /s);
-  expect(plimsoll("analyze", file, "--all").stdout.match(/service outage fails all requests/g)).toHaveLength(8);
+  expect(stdout.match(/service outage fails all requests/g)).toHaveLength(8);
   writeFileSync(file, "users writes 50/s -> alb -> api x1 -> postgres, stripe; api ~> queue -> worker -> sendgrid");
   const many = plimsoll("analyze", file).stdout;
-  expect(many.match(/^(high|medium|low): /gm)).toHaveLength(7);
-  expect(many).toContain(`Use --all to list ${Number(/\n(\d+) risks\./.exec(many)?.[1]) - 7} more risks`);
+  const count = Number(/\n(\d+) risks\./.exec(plimsoll("analyze", file, "--all").stdout)?.[1]);
+  expect(many.match(/^ {2}(high|medium|low): /gm)).toHaveLength(3);
+  expect(many).toContain(`Use --all for ${count - 3} more risks`);
 });

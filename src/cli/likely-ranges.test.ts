@@ -33,16 +33,16 @@ function queueWithSlo(ms: number): Design {
   };
 }
 
-async function run(file: Design, json = false) {
+async function run(file: Design, options: { json?: boolean; all?: boolean } = { all: true }) {
   const path = join(folder, "design.plimsoll.json");
   writeFileSync(path, JSON.stringify(file));
   const lines: string[] = [];
-  const exitCode = await analyze(path, { load: 1, check: true, json }, (line) => lines.push(line));
+  const exitCode = await analyze(path, { load: 1, check: true, ...options }, (line) => lines.push(line));
   return { exitCode, text: lines.join("\n"), design: await readDesign(path, {}) };
 }
 
 it("returns the same ranges from the CLI, the library, and MCP, and keeps the intervals", async () => {
-  const { text, design } = await run(queueWithSlo(110), true);
+  const { text, design } = await run(queueWithSlo(110), { json: true });
   const { likely } = library.analyze(queueWithSlo(110));
   expect(likely.inputs[0]).toMatchObject({ id: "api", setting: "capacityPerSecond", range: [60, 160] });
   expect(JSON.parse(text)).toMatchObject({ likely, intervals: { samples: 200 } });
@@ -53,6 +53,7 @@ it("prints the same ranges in the CLI, MCP, and the reports of the CLI and the e
   const { text, design, exitCode } = await run(queueWithSlo(110));
   const [, range = "none"] = /p99 latency of buy: (\d+ to \d+)\sms/.exec(text) ?? [];
   expect(exitCode).toBe(0);
+  expect((await run(queueWithSlo(110), {})).text).toContain(`likely ${range}`);
   expect(text).toMatch(/Likely met: p99 latency of buy is 92\sms/);
   expect(text).toMatch(/Measure next: .* capacityPerSecond in node "api", .* plimsoll calibrate\./);
   const response = formatAnalysisResponse(design, {}, false).lines.join("\n");
@@ -88,11 +89,11 @@ it.each([
   const file = queueWithSlo(ms);
   const ranges = { capacityPerSecond: [50, 110] } as const;
   const nodes = file.nodes?.map((node) => (node.id === "api" ? { ...node, ranges } : node)) ?? [];
-  const { text, design, exitCode } = await run({ ...file, nodes });
+  const { text, design, exitCode } = await run({ ...file, nodes }, {});
   const { blocks } = buildSummary(reportContextOf(design, { date: "2026-01-01" }));
   expect(exitCode).toBe(0);
   for (const output of [text, formatAnalysisResponse(design, {}, false).lines.join(), markdownOf(blocks)])
-    expect(output.includes("so the design may not handle it")).toBe(isInside);
-  expect(blocks.find((block) => block.type === "tiles")?.items[0]?.tone).toBe(isInside ? "near" : "met");
+    expect(output.replaceAll("\n", " ").includes("so the design may not handle it")).toBe(isInside);
+  expect(blocks.find((block) => block.type === "tiles")?.items[0]?.tone).toBe("met");
   expect(markdownOf(blocks)).toMatch(/\| 92\sms \(likely \d+ to \d+\sms\) \|/);
 });

@@ -99,7 +99,7 @@ test("analyze prints intervals only if the design has ranges, including with a s
   expect(load.high).toBeLessThan(300 / 180);
   const rush = JSON.parse(plimsoll("analyze", "unsure.plimsoll.json", "--json", "--scenario", "rush").stdout);
   expect(rush.intervals.figures[0].high).toBeCloseTo(load.high / 3, 9);
-  expect(plimsoll("analyze", "unsure.plimsoll.json").stdout).toMatch(
+  expect(plimsoll("analyze", "unsure.plimsoll.json", "--all").stdout).toMatch(
     /Measure next: .* Narrow the range of capacityPerSecond/,
   );
 });

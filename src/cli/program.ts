@@ -34,7 +34,7 @@ export function createProgram(): Command {
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--check", "exit with 1 if the design misses an SLO or its budget, or is overloaded or failing")
     .option("--strict", "like --check, and also exit with 1 if traffic misses much of the design")
-    .option("--all", "print all risks and costs, and test each guess")
+    .option("--all", "print every component, risk, guess, and cost, instead of a 40-line summary")
     .option("--json", "print the analysis as one JSON object")
     .action(async (files: readonly string[], options) => {
       tuneV8ForShortRun({ isFullReport: options.json === true });

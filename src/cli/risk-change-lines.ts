@@ -1,13 +1,12 @@
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
-import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { riskChangeBlocks } from "#src/io/report/tables/comparison-tables.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 
 /** Lists the risks that the scenario adds or removes. */
-export function formatRiskChangeLines(state: SolvedState, showAll: boolean): readonly string[] {
+export function formatRiskChangeLines(state: SolvedState): readonly string[] {
   const { design, catalog, report } = state;
   const baseline = evaluateVariant({ design, catalog });
   if (baseline === null) return [];
@@ -16,7 +15,7 @@ export function formatRiskChangeLines(state: SolvedState, showAll: boolean): rea
     whatIfEffects: [],
     report: fullReportAt(baseline.analysis, catalog, report.load, { pathsOf: [] }),
   };
-  const blocks = riskChangeBlocks(diffFindings(before, state, catalog), showAll ? undefined : maxListedFindings);
+  const blocks = riskChangeBlocks(diffFindings(before, state, catalog));
   return blocks.length === 0
     ? ["", "This scenario adds or resolves no risk."]
     : ["", "With this scenario:", ...writeText(blocks)];

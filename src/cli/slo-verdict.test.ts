@@ -50,23 +50,23 @@ describe.each([
     "a missed design-wide availability SLO",
     shop({ availabilityTarget: 0.9995 }),
     false,
-    /Misses 1 of 2 SLOs.*: availability of buy is 99\.9%/u,
+    /Misses 1 of 2 SLOs.*[:.] [Aa]vailability of buy is 99\.9%/u,
   ],
-  ["a met design-wide availability SLO", shop({ availabilityTarget: 0.99 }), true, /Meets both SLOs/],
+  ["a met design-wide availability SLO", shop({ availabilityTarget: 0.99 }), true, /[Mm]eets both SLOs/],
   [
     "a journey SLO that overrides it",
     shop({ availabilityTarget: 0.9995 }, { availabilityTarget: 0.99 }),
     true,
-    /Meets both SLOs/,
+    /[Mm]eets both SLOs/,
   ],
   [
     "an exceeded budget",
     shop({ monthlyBudget: 100 }),
     false,
-    /Misses 1 of 2 SLOs.*: monthly cost is \$\d+ \(budget: \$100\)/,
+    /Misses 1 of 2 SLOs.*[:.] [Mm]onthly cost is \$\d+ \(budget: \$100\)/,
   ],
-  ["a sufficient budget", shop({ monthlyBudget: 10_000 }), true, /Meets both SLOs/],
-  ["a budget of 0", shop({ monthlyBudget: 0 }), true, /Meets its SLO/],
+  ["a sufficient budget", shop({ monthlyBudget: 10_000 }), true, /[Mm]eets both SLOs/],
+  ["a budget of 0", shop({ monthlyBudget: 0 }), true, /[Mm]eets its SLO/],
 ])("verdict for %s", (_, file, passed, text) => {
   it("sets the exit status of analyze and plan", async () => {
     const output: string[] = [];

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
+import { leadAnswer } from "#src/api/lead-answer.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { allWarnings } from "#src/api/read-warnings.ts";
 import { simulationTable } from "#src/api/simulation-summary.ts";
@@ -160,6 +161,7 @@ export function formatAnalysisResponse(
     bottleneck: bottleneckOf(limited),
   });
   const data = {
+    answer: leadAnswer(state, shown),
     passed: report.verdict.passed,
     isPartial: report.verdict.coverage.isPartial,
     ...limitFields(unscaled),

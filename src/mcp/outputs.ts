@@ -34,6 +34,7 @@ export const findOutputs = {
 };
 
 export const analysisOutputs = {
+  answer: field("object", "The conclusion (text) and alternative fixes"),
   fingerprint,
   passed,
   isPartial,

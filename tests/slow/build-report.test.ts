@@ -134,7 +134,7 @@ describe("the report's first page", () => {
     expect(title).toBe("# URL shortener");
     expect(line).toMatch(/^2026-12-22 · 1× peak load · design [\da-f]{8} · Plimsoll \d+\.\d+\.\d+$/);
     expect(verdict).toBe(
-      "**PASS: Meets all 4 SLOs at peak load (38,200 req/s).** First limit: the latency SLO of Follow a link, at 1.8× peak load. Bottleneck: Redirect API.",
+      "**PASS: Handles 38,200 req/s and meets all 4 SLOs. The latency SLO of Follow a link is the first limit, at about 70,000.**",
     );
     expect(reportFor(design)).toMatch(
       /\| Max throughput \| p99 latency \| Availability \| Monthly cost \|\n.*\n\| 70,000 req\/s \| /,
@@ -145,11 +145,11 @@ describe("the report's first page", () => {
     const design = await templateDesign("url-shortener");
     // Two journeys at 100,000 req/s each exceed the Redirect API's capacity of 64,000 req/s.
     expect(reportFor(withJourneys(design, { ratePerSecond: 100_000 }))).toMatch(
-      /\*\*FAIL: Overloaded at peak load \(200,000 req\/s\): .* is saturated\.\*\* First limit: .*, at 0\.\d+× peak load/,
+      /\*\*FAIL: .* is overloaded\. It gets [\d,]+ req\/s and handles about [\d,]+\.\*\*/,
     );
     const strict = reportFor(withJourneys(design, { latencyTargets: [{ percentile: 99, ms: 5 }] }));
     expect(strict).toMatch(
-      /\*\*FAIL: Misses 2 of 4 SLOs at .*: p99 latency of Shorten a link is .* \(SLO: 5 ms\)\.\*\* No load meets/,
+      /\*\*FAIL: Misses 2 of 4 SLOs\. p99 latency of Shorten a link is .* \(SLO: 5 ms\)\.\*\*[\s\S]*No load meets the SLO/,
     );
     expect(strict).toMatch(
       /\| Shorten a link \| [\d,]+ req\/s \| p99 ≤ 5 ms \| [\d.]+ ms \| ≥ 99\.\d+% \| 99\.\d+% \| Missed \|/,
@@ -158,12 +158,14 @@ describe("the report's first page", () => {
   });
 
   test("doesn't fail a design that's overloaded only at an assumed capacity", () => {
-    expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toContain("**AT RISK: May be overloaded");
+    expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toMatch(
+      /\*\*AT RISK: .* is overloaded\..*\*\* Its capacity is an assumption/,
+    );
   });
 
   test("gives no verdict for an empty design", () => {
     const markdown = reportFor(emptyDesign("Nothing yet"));
-    expect(markdown).toContain("NO VERDICT: No request rate is set");
+    expect(markdown).toContain("NO VERDICT: No traffic yet");
     expect(findMalformedRows(markdown)).toEqual([]);
   });
 

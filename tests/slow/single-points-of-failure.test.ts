@@ -85,7 +85,7 @@ describe.each(cases)("single points of failure in $id", ({ open }) => {
   it("are the same in the risks, the outage report, the CLI, and the report's appendix", () => {
     const { report, dependencies, singlePoints } = analyzed();
     expect(dependencies.map(({ at }) => at[0]).sort()).toEqual(report.outages.singlePoints.toSorted());
-    for (const view of [formatFindingLines(report.risks, true), findingAppendix({ report })]) {
+    for (const view of [formatFindingLines(report.risks), findingAppendix({ report })]) {
       const text = JSON.stringify(view);
       const count =
         /(\d+) single points of failure in total/.exec(text) ?? /Single points of failure \((\d+)\)/.exec(text);

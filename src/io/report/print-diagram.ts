@@ -33,7 +33,7 @@ const maxCaptionHeight = 110;
 
 /** Prints a design as the canvas shows it at the zoom that fits the paper. */
 export class DiagramPrinter {
-  private readonly context: Pick<ReportContext, "design" | "catalog" | "logos">;
+  private readonly context: Pick<ReportContext, "design" | "catalog" | "logos" | "hasAllNumbers">;
   private readonly draw: (zoom: number) => DrawnDiagram;
   private readonly bounds: Box;
   /** The lowest zoom at which every name and tag is legible. */
@@ -44,7 +44,7 @@ export class DiagramPrinter {
     metrics: DiagramMetrics,
     options: Pick<RenderOptions, "anchors" | "downNodeIds">,
   ) {
-    const { design, catalog, logos } = context;
+    const { design, catalog, logos, hasAllNumbers } = context;
     const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
     const drawings = new Map<number, DrawnDiagram>();
     this.context = context;
@@ -57,7 +57,7 @@ export class DiagramPrinter {
     this.draw = (wanted) => {
       const zoom = Math.max(minZoom, wanted);
       return getOrCreate(drawings, zoom, () =>
-        drawDiagram(scene.design, catalog, metrics, { ...options, theme: "page", logos, zoom }),
+        drawDiagram(scene.design, catalog, metrics, { ...options, theme: "page", logos, zoom, hasAllNumbers }),
       );
     };
   }

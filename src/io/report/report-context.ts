@@ -40,6 +40,7 @@ export interface ReportContext {
   readonly writtenOn: string;
   /** The product logos for diagrams. Without them, components show their type's glyph. */
   readonly logos?: Logos | undefined;
+  readonly hasAllNumbers?: boolean | undefined;
 }
 
 /** Returns how many of a table's usual number of rows to show. The full report shows more, and a crowded one fewer. */

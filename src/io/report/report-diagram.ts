@@ -15,7 +15,7 @@ import { DiagramPrinter } from "./print-diagram.ts";
 import type { ReportContext } from "./report-context.ts";
 import { themeStyle } from "./report-style.ts";
 
-type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "logos">;
+type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "logos" | "hasAllNumbers">;
 
 /** Anchor IDs that link each component in the diagram to its table row. */
 export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
@@ -61,9 +61,9 @@ export function buildStressDiagrams(context: ReportContext, height: number): rea
 
 /** Renders the diagram at the report's load, with the design file embedded. By default, it shows every component. */
 export function buildReportDiagram(context: DiagramContext, name: string, isExpanded = true): ReportDiagram {
-  const { design, catalog, report, logos } = context;
+  const { design, catalog, report, logos, hasAllNumbers } = context;
   const options = { theme: "page", logos, isExpanded, withSource: true, anchors: nodeAnchors(design) } as const;
-  return { ...describeDiagram(context, name), svg: renderSvg(design, catalog, report, options) };
+  return { ...describeDiagram(context, name), svg: renderSvg(design, catalog, report, { ...options, hasAllNumbers }) };
 }
 
 function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiagram, "name" | "flowchart" | "alt"> {

@@ -156,8 +156,8 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
     const report = reportOf(name);
     const first = listedRisks(report.risks)
       .slice(0, 3)
-      .map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`);
-    expect(formatFindingLines(report.risks, false)).toEqual(expect.arrayContaining(first));
+      .map(({ severity, title, impact, ownImpact = impact }) => `${severity}: ${title}. ${ownImpact}`);
+    expect(formatFindingLines(report.risks)).toEqual(expect.arrayContaining(first));
   });
 });
 

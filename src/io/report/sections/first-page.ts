@@ -1,4 +1,5 @@
-import { describeActionLimit, formatActionCost } from "#src/core/advice/top-actions.ts";
+import { formatActionCost } from "#src/core/advice/lead-fix.ts";
+import { describeActionLimit } from "#src/core/advice/top-actions.ts";
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";

@@ -4,18 +4,16 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { formatLoadMultiple, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { describeUnsolved } from "#src/core/metrics/text/describe-unsolved.ts";
 import {
   formatHeadline,
-  formatLimitCause,
-  formatOutcome,
   formatSloValues,
   sloMetric,
   sloUsage,
-  upperBoundPrefix,
   verdictStatus,
 } from "#src/core/metrics/text/format-verdict.ts";
+import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -112,19 +110,20 @@ export function verdictOf(context: Pick<ReportContext, "design" | "report">): st
 /** Builds the banner that says whether the design passes, and what fails first as its load grows. */
 export function verdictBanner(context: Pick<ReportContext, "design" | "report" | "likely">): Block {
   const { design, report, likely = null } = context;
+  const { title, detail, caveat } = leadSentence(design, report);
+  const text = `${title} ${detail}`;
   if (formatTraffic(report) === "" || report.isUnsolved === true)
-    return { type: "verdict", tone: "info", label: "No verdict", text: verdictOf(context), detail: "" };
+    return { type: "verdict", tone: "info", label: "No verdict", text, detail: caveat ?? "" };
   const tone = verdictStatus(design, report);
   const atRisk = tone === "met" ? report.verdict.slos.filter((slo) => sloOutlook(slo, likely) === "at risk").length : 0;
   const doubt = atRisk === 0 ? "" : `The likely ranges put ${formatQuantity(atRisk, "SLO")} at risk.`;
   const info = report.verdict.passed && !report.verdict.coverage.isPartial ? "Load checked" : "No verdict";
-  const omitted = report.omitted === undefined ? "" : formatOmissions(design, report.omitted);
   return {
     type: "verdict",
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
-    text: formatOutcome(design, report, formatLoad(report)),
-    detail: joinNonEmpty([doubt, describeGuessedRoutes(design, report), describeFirstLimit(context), omitted], " "),
+    text,
+    detail: joinNonEmpty([caveat, doubt, describeGuessedRoutes(design, report)], " "),
     ...singlePointWarning(context),
   };
 }
@@ -148,15 +147,6 @@ function singlePointWarning({
       detail: `${formatNameList(names, 10)}.${others}`,
     },
   };
-}
-
-function describeFirstLimit({ design, report }: Pick<ReportContext, "design" | "report">): string {
-  const [{ loadLimit }, maxLoad] = [limitsOf(report), maxLoadOf(report)];
-  if (loadLimit === null || maxLoad === null) return "";
-  const cause = formatLimitCause(design, report, loadLimit);
-  const bottleneck = describeOtherBottleneck({ design, report });
-  if (maxLoad === 0) return `No load meets ${cause}.${bottleneck}`;
-  return `First limit: ${cause}, at ${upperBoundPrefix(report)}${formatLoadMultiple(report, maxLoad)} peak load.${bottleneck}`;
 }
 
 /** Names the first component to saturate, unless it's the cause of max throughput. */

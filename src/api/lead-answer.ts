@@ -1,0 +1,11 @@
+import { describeLeadFix } from "#src/core/advice/lead-fix.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import type { Analysis } from "./types.ts";
+
+export function leadAnswer(state: SolvedState, shown: AnalysisReport): Analysis["answer"] {
+  const fixes = leadFixes(state, shown).map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
+  return { text: formatLead(state.design, shown), fixes };
+}

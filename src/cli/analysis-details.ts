@@ -1,0 +1,142 @@
+import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
+import { leadAnswer } from "#src/api/lead-answer.ts";
+import { measurementsField } from "#src/api/prepare.ts";
+import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
+import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
+import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
+import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
+import { costLineTitle, costOwnerName, formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
+import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
+import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
+import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
+import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metrics/text/likely-text.ts";
+import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
+import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { isHeldBack } from "#src/core/results/loads-report.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { capitalize, formatCount, inSentence, NO_VALUE } from "#src/core/util/format.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { type Blocks, table, titled } from "#src/io/report/document.ts";
+import { dataTable, metricCells } from "#src/io/report/tables/data-table.ts";
+import { journeyColumns, peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
+import { shardTable } from "#src/io/report/tables/shard-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
+import { fixesTitle, formatSloStatus, formatTitle, listWarnings } from "./analysis-summary.ts";
+import { formatFindingLines } from "./finding-lines.ts";
+import { formatRiskChangeLines } from "./risk-change-lines.ts";
+
+/** Lists the likely ranges, the input to measure next, and the SLOs that could go either way. */
+function formatUncertaintyLines(state: SolvedState, shown: AnalysisReport, likely: LikelyRanges): readonly string[] {
+  return [
+    ...formatLikelyLines(state.design, shown, likely, { calibrator: "plimsoll calibrate", withAllInputs: true }),
+    ...shown.verdict.slos.flatMap((slo) => {
+      const [outlook, range] = [formatOutlook(slo, likely), formatSloRange(slo, likely)];
+      return outlook === null
+        ? []
+        : `${capitalize(outlook)}: ${formatSlo(state.design, slo)}${range === null ? "" : `; ${range}`}.`;
+    }),
+  ];
+}
+
+/** Lists the costs as arithmetic, highest first. */
+function formatBill({ design }: SolvedState, report: AnalysisReport): readonly string[] {
+  return report.cost.lines
+    .filter(({ monthlyCost }) => monthlyCost)
+    .toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0))
+    .map((line) => `  ${costOwnerName(design, line)}, ${inSentence(costLineTitle(line))}: ${formatCostLine(line)}`);
+}
+
+function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
+  const hasHeldBack = nodes.some(isHeldBack);
+  const rows = nodes
+    .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
+    .map((node) => {
+      const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
+      return {
+        Component: nodeName(design, node.id),
+        ...columns("arrivalsPerSecond"),
+        ...(hasHeldBack && columns("demandPerSecond")),
+        Utilization: cell("utilization", { text: formatNodeUtilization(design, node) }),
+        ...columns("waitMs.mean", "residenceMs.p99", "headroom"),
+        "Instances for 70%": isVendorScaled(design.nodes.get(node.id)) ? NO_VALUE : cell("instancesNeeded"),
+        ...columns("monthlyCost"),
+        Limit: node.limitingResource ?? "",
+      };
+    });
+  return dataTable("Components", rows);
+}
+
+/** Formats the output of `analyze --all`. `report` is refined, and trials compare with the analytic one in `state`. */
+export function formatDetails(state: SolvedState, report: AnalysisReport, likely: LikelyRanges): readonly string[] {
+  const { design } = state;
+  const { text, fixes } = leadAnswer(state, report);
+  const lines = [formatTitle(design.name, report), text, ""];
+  if (fixes.length > 0) lines.push(fixesTitle(fixes), ...fixes.map((fix) => `  ${fix}`), "");
+  if (!report.isUnsolved && report.verdict.coverage.reached > 0) lines.push(formatLoadLimit(design, report));
+  const withoutScaling = describeLimitWithoutScaling(design, report);
+  if (withoutScaling !== "") lines.push(withoutScaling);
+  const bottlenecks = bottleneckRows(design, report, 3)
+    .filter((row) => row.saturatesAtPerSecond !== null)
+    .map(
+      ({ name, saturatesAtPerSecond }, index) =>
+        `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
+    );
+  if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
+  const budget = formatBudgetStatus(design, report);
+  lines.push(
+    `${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`,
+    ...formatBill(state, report),
+    ...formatUncertaintyLines(state, report, likely),
+    "",
+  );
+  lines.push(
+    ...writeText(
+      dataTable(
+        "Journeys",
+        report.journeys.map((journey) => ({
+          ...journeyColumns(design, report, journey, "offeredPerSecond", "completedPerSecond", "p50", "p95", "p99"),
+          SLOs: formatSloStatus(design, journey),
+        })),
+      ),
+    ),
+    ...(report.journeys.some(({ errorRate, latencyMs }) => (errorRate ?? 0) > 0.01 && latencyMs.p99 !== null)
+      ? ["Latencies cover only successful requests, so they can fall if slow requests time out."]
+      : []),
+    "",
+    ...writeText(componentTable(design, report)),
+    ...report.nodes.flatMap((node) => describeReplicatedArrivals(design, report, node) ?? []),
+  );
+  const refinement = describeRefinement(design, report);
+  if (refinement.length > 0) lines.push("", ...refinement);
+  const backlogs = report.nodes.flatMap(({ id, peakBacklog }) =>
+    peakBacklog ? { "Backlog in a peak": nodeName(design, id), ...peakBacklogColumns({ id, ...peakBacklog }) } : [],
+  );
+  if (backlogs.length > 0) lines.push("", ...writeText(dataTable("Backlogs", backlogs)));
+  const autoSized = report.nodes.filter((node) => node.autoSized);
+  const counts = autoSized.map(({ id, instances }) => `${nodeName(design, id)} × ${formatCount(instances)}`);
+  if (counts.length > 0) lines.push("", `Auto-sized instances: ${counts.join(", ")}.`);
+  lines.push(...describeAssumedMachines(design, report));
+  const shards = report.data.sharding.flatMap((sharding) => shardTable(design, sharding));
+  if (shards.length > 0) lines.push("", ...writeText(shards));
+  const warnings = listWarnings(design, report).map((warning) => `  ${warning}`);
+  if (warnings.length > 0) lines.push("", "Warnings", ...warnings);
+  const questions = formatQuestions(design, askQuestions(state, likely), "To answer one, add its text to the design.");
+  if (questions.length > 0) lines.push("", ...questions);
+  const guesses = formatGuesses(analyzeGuesses(state, report), Number.POSITIVE_INFINITY, "");
+  if (guesses.length > 0) lines.push("", ...guesses);
+  lines.push(...formatFindingLines(report.risks));
+  if (state.whatIfEffects.length > 0) lines.push(...formatRiskChangeLines(state));
+  const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
+  if (accepted.length > 0)
+    lines.push("", ...accepted.map(({ title, acknowledged }) => `Accepted risk: ${title}. ${acknowledged}`));
+  const [headings, rows] = comparisonTable(design, measurementsField(design).measurements ?? []);
+  if (rows.length > 0) lines.push("", ...writeText(titled(2, "Predicted and measured", table(headings, rows))));
+  return lines;
+}

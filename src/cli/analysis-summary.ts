@@ -1,0 +1,126 @@
+import { askQuestions } from "#src/api/ask-questions.ts";
+import { leadAnswer } from "#src/api/lead-answer.ts";
+import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { describeGuessedRoutes, withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
+import { describeLimitWithoutScaling, formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
+import { describeLoadInRange, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
+import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { isHeldBack } from "#src/core/results/loads-report.ts";
+import { otherRisks } from "#src/core/risks/other-risks.ts";
+import { descending, joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { dataTable, metricCells, type TableRow } from "#src/io/report/tables/data-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
+import { fitScreen, fitText, type Section } from "./fit-screen.ts";
+
+const shortName = (name: string): string => fitText(name, 1, 48).join("");
+
+/** Formats the output of plain `analyze`, which fits one screen. */
+export function formatSummary(state: SolvedState, report: AnalysisReport, likely: LikelyRanges): readonly string[] {
+  const { design } = state;
+  const shorten = nameShortener(design);
+  const list = (title: string, noun: string, items: readonly string[]): Section => ({
+    heading: [title],
+    noun,
+    items: items.map((item) => `  ${shorten(item)}`),
+  });
+  const { text, fixes } = leadAnswer(state, report);
+  const questions = askQuestions(state, likely).map(
+    ({ question, answers }) => `${question} Assumed: ${answers[0]?.label}.`,
+  );
+  const risks = otherRisks(design, report, report.risks).map(({ severity, title }) => `${severity}: ${title}`);
+  const sections = [
+    { ...list(fixesTitle(fixes), "alternative", fixes), weight: 20 },
+    { heading: [], noun: "metric", items: formatKeyMetrics(design, report, likely).map(shorten) },
+    { ...list("Warnings", "warning", listWarnings(design, report)), weight: 10 },
+    { ...list("Questions that could change this answer", "question", questions), weight: 2 },
+    { ...list("Top risks", "risk", risks), maxItems: 3, weight: 2 },
+    { ...tableSection("journey", journeyRows(design, report)), weight: 3 },
+    { ...tableSection("component", busiestRows(design, report)), maxItems: 5 },
+  ];
+  const top = [formatTitle(shortName(design.name), report), ...fitText(shorten(text), 5)];
+  return fitScreen(top, sections);
+}
+
+/** Returns a function that shortens long names in a sentence, so that they don't crowd out the rest of it. */
+function nameShortener(design: Design): (text: string) => string {
+  const names = [
+    ...[...design.nodes.keys()].map((id) => nodeName(design, id)),
+    ...[...design.journeys.keys()].map((id) => journeyName(design, id)),
+  ];
+  const long = names.filter((name) => shortName(name) !== name).sort(descending(({ length }) => length));
+  return (text) => long.reduce((result, name) => result.replaceAll(name, shortName), text);
+}
+
+export const formatTitle = (name: string, { load }: AnalysisReport): string =>
+  `${name} at ${formatMultiple(load)} peak load`;
+
+export const fixesTitle = (fixes: readonly string[]): string => (fixes.length === 1 ? "Fix" : "Fixes (choose one)");
+
+function formatKeyMetrics(design: Design, report: AnalysisReport, ranges: LikelyRanges): readonly string[] {
+  const tiles = withLikelyRanges(headlineTiles(design, report, null), design, report, ranges);
+  const metrics = Object.values(tiles).map(({ label, value, unit, likely, subject = "", detail }) => {
+    const note = joinNonEmpty([subject + detail, likely], "; ");
+    return joinNonEmpty([`${label}:`.padEnd(16), value, unit, note && `(${note})`], " ");
+  });
+  const note = joinNonEmpty([describeLimitWithoutScaling(design, report), describeLoadInRange(report, ranges)], " ");
+  return note === "" ? metrics : [...metrics, note];
+}
+
+export function listWarnings(design: Design, report: AnalysisReport): readonly string[] {
+  const isUnscaled = report.withScaling !== undefined && report.load !== (design.sizingLoad ?? 1);
+  const alsoMissed = report.verdict.overloaded ? [] : missedSlos(report.verdict).slice(1);
+  return [
+    isUnscaled ? "Auto-sized counts are those for peak load. Add --scale to size them for this load." : "",
+    ...alsoMissed.map((slo) => `Also missed: ${formatSlo(design, slo)}.`),
+    ...report.warnings,
+    ...formatTrafficWarnings(design),
+    describeGuessedRoutes(design, report),
+  ].filter((warning) => warning !== "");
+}
+
+function tableSection(noun: string, rows: readonly TableRow[]): Section {
+  const lines = writeText(dataTable(noun, rows)).flatMap((line) => fitText(line, 1));
+  return { noun, heading: lines.slice(0, 1), items: lines.slice(1) };
+}
+
+const sloLabels = { met: "met", missed: "MISSED", "not evaluated": "NOT EVALUATED", none: "none set" } as const;
+
+export const formatSloStatus = (design: Design, journey: JourneyReport): string =>
+  withRouteNote(sloLabels[journeySloVerdict(journey)], design, journey.id);
+
+function journeyRows(design: Design, report: AnalysisReport): readonly TableRow[] {
+  return report.journeys
+    .toSorted(descending(({ offeredPerSecond }) => offeredPerSecond))
+    .sort(descending((journey) => Number(journey.saturated || journeySloVerdict(journey) === "missed")))
+    .map((journey) => ({
+      Journey: shortName(journeyName(design, journey.id)),
+      ...metricCells(journeyMetrics, journey, { of: "journey", id: journey.id }).columns("offeredPerSecond", "p99"),
+      SLOs: formatSloStatus(design, journey),
+    }));
+}
+
+function busiestRows(design: Design, { nodes }: AnalysisReport): readonly TableRow[] {
+  const rate = nodes.some(isHeldBack) ? "demandPerSecond" : "arrivalsPerSecond";
+  return nodes
+    .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
+    .sort(descending(({ demandUtilization, blockedBy }) => (blockedBy === undefined ? demandUtilization : 1)))
+    .map((node) => {
+      const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
+      return {
+        "Busiest components": shortName(nodeName(design, node.id)),
+        ...columns(rate),
+        Utilization: cell("utilization", { text: shortName(formatNodeUtilization(design, node)) }),
+        Limit: node.limitingResource ?? "",
+      };
+    });
+}
