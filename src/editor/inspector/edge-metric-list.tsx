@@ -4,7 +4,7 @@ import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
 import { edgeResourceMetrics, edgeResourceUsage } from "#src/core/metrics/definitions/edge-resource-metrics.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
+import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import styles from "./inspector.module.css";
 
 interface EdgeMetricListProps {
@@ -16,20 +16,11 @@ interface EdgeMetricListProps {
 /** Shows a connection's traffic, and the metrics of its connection pool, network link, and circuit breaker. */
 export function EdgeMetricList({ report, edgeName }: EdgeMetricListProps) {
   const metricIds = ["callsPerSecond", "unansweredPerSecond", "bytesPerSecond", "networkMs", "hitRatio"] as const;
+  const figures = metricIds.filter((metric) => report[metric] !== undefined);
   return (
     <>
       <dl className={styles["metrics"]}>
-        {metricIds
-          .filter((metric) => report[metric] !== undefined)
-          .map((metric) => (
-            <MetricEntry
-              key={metric}
-              reference={{ of: "edge", id: report.id, figure: metric }}
-              definition={edgeMetrics[metric]}
-              row={report}
-              subject={edgeName}
-            />
-          ))}
+        {metricEntries(edgeMetrics, report, edgeName, figures, (figure) => ({ of: "edge", id: report.id, figure }))}
       </dl>
       <ResourceMetricList report={report} edgeName={edgeName} resource="connections" title="Connection pool" />
       <ResourceMetricList report={report} edgeName={edgeName} resource="link" title="Network link" />
@@ -61,16 +52,14 @@ function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetri
   };
   return (
     <MetricGroup title={title}>
-      {metricIds.map((metric) => (
-        <MetricEntry
-          key={metric}
-          reference={{ of: resource, id: report.id, figure: metric }}
-          definition={edgeResourceMetrics[metric]}
-          row={row}
-          subject={edgeName}
-          text={row.saturated ? saturatedText[metric] : undefined}
-        />
-      ))}
+      {metricEntries(
+        edgeResourceMetrics,
+        row,
+        edgeName,
+        metricIds,
+        (figure) => ({ of: resource, id: report.id, figure }),
+        row.saturated ? saturatedText : {},
+      )}
     </MetricGroup>
   );
 }
@@ -80,16 +69,14 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
   if (circuitBreaker === null) return null;
   return (
     <MetricGroup title="Circuit breaker">
-      {(["refusedShare", "rejectedPerSecond", "failureRatio", "meanClosedMs"] as const).map((metric) => (
-        <MetricEntry
-          key={metric}
-          reference={{ of: "circuit-breaker", id, figure: metric }}
-          definition={circuitBreakerMetrics[metric]}
-          row={circuitBreaker}
-          subject={edgeName}
-          text={metric === "meanClosedMs" && circuitBreaker.refusedShare === 0 ? "always" : undefined}
-        />
-      ))}
+      {metricEntries(
+        circuitBreakerMetrics,
+        circuitBreaker,
+        edgeName,
+        ["refusedShare", "rejectedPerSecond", "failureRatio", "meanClosedMs"],
+        (figure) => ({ of: "circuit-breaker", id, figure }),
+        circuitBreaker.refusedShare === 0 ? { meanClosedMs: "always" } : {},
+      )}
     </MetricGroup>
   );
 }

@@ -2,7 +2,7 @@ import type { JSX } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { availableCacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
+import { availableCacheMetrics, cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
@@ -12,7 +12,7 @@ import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
-import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
+import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -70,19 +70,12 @@ function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   const { id, name = id } = node;
   const cache = useSession((state) => state.report?.nodes.find((report) => report.id === id)?.cache);
   if (cache === undefined) return null;
+  const figures = availableCacheMetrics(cache).map(([figure]) => figure);
   return (
     <section className={styles["section"]}>
       <h4>Cached content</h4>
       <dl className={styles["metrics"]}>
-        {availableCacheMetrics(cache).map(([key, metric]) => (
-          <MetricEntry
-            key={key}
-            reference={{ of: "cache", id, figure: key }}
-            definition={metric}
-            row={cache}
-            subject={name}
-          />
-        ))}
+        {metricEntries(cacheMetrics, cache, name, figures, (figure) => ({ of: "cache", id, figure }))}
       </dl>
     </section>
   );

@@ -13,7 +13,7 @@ import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatMultiple } from "#src/core/util/format.ts";
-import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
+import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
 
@@ -38,7 +38,7 @@ const basicMetricIds: readonly MetricNameOf<"node">[] = ["arrivalsPerSecond", "a
  * Renders the metrics that only some components have, such as active instances, imbalance, rate limits, and retry
  * limits.
  */
-function renderOptionalMetrics(report: NodeReport, name: string): readonly ReactNode[] {
+function renderOptionalMetrics(report: NodeReport, name: string): ReactNode {
   const { id, imbalance, rateLimit, peakBacklog } = report;
   const work: readonly MetricNameOf<"work">[] = [
     ...(report.instances === null ? [] : (["instances"] as const)),
@@ -55,57 +55,20 @@ function renderOptionalMetrics(report: NodeReport, name: string): readonly React
   const retries = (["safeUpToLoad", "stableUpToLoad", "timeToCollapse"] as const).filter(
     (metric) => retryMetrics[metric].read(report) !== null,
   );
-  return [
-    ...work.map((metric) => (
-      <MetricEntry
-        key={metric}
-        reference={{ of: "work", id, figure: metric }}
-        definition={workloadMetrics[metric]}
-        row={report}
-        subject={name}
-      />
-    )),
-    ...(peakBacklog === undefined
-      ? []
-      : (["maxBacklog", "maxDelayMs", "drainMs"] as const).map((metric) => (
-          <MetricEntry
-            key={metric}
-            reference={{ of: "peak-backlog", id, figure: metric }}
-            definition={peakBacklogMetrics[metric]}
-            row={peakBacklog}
-            subject={name}
-          />
-        ))),
-    imbalance === null ? null : (
-      <MetricEntry
-        key="imbalance"
-        reference={{ of: "imbalance", id, figure: "busiestOverMean" }}
-        definition={imbalanceMetrics.busiestOverMean}
-        row={imbalance}
-        subject={name}
-      />
-    ),
-    ...(rateLimit === null
-      ? []
-      : limit.map((metric) => (
-          <MetricEntry
-            key={`limit ${metric}`}
-            reference={{ of: "rate-limit", id, figure: metric }}
-            definition={rateLimitMetrics[metric]}
-            row={rateLimit}
-            subject={name}
-          />
-        ))),
-    ...retries.map((metric) => (
-      <MetricEntry
-        key={metric}
-        reference={{ of: "retries", id, figure: metric }}
-        definition={retryMetrics[metric]}
-        row={report}
-        subject={name}
-      />
-    )),
-  ];
+  const peak = ["maxBacklog", "maxDelayMs", "drainMs"] as const;
+  const skew = ["busiestOverMean"] as const;
+  return (
+    <>
+      {metricEntries(workloadMetrics, report, name, work, (figure) => ({ of: "work", id, figure }))}
+      {peakBacklog &&
+        metricEntries(peakBacklogMetrics, peakBacklog, name, peak, (figure) => ({ of: "peak-backlog", id, figure }))}
+      {imbalance &&
+        metricEntries(imbalanceMetrics, imbalance, name, skew, (figure) => ({ of: "imbalance", id, figure }))}
+      {rateLimit &&
+        metricEntries(rateLimitMetrics, rateLimit, name, limit, (figure) => ({ of: "rate-limit", id, figure }))}
+      {metricEntries(retryMetrics, report, name, retries, (figure) => ({ of: "retries", id, figure }))}
+    </>
+  );
 }
 
 export function NodeMetrics({ node, title }: { readonly node: DesignNode; readonly title?: string }) {
@@ -115,19 +78,12 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   if (report === undefined) return null;
   const hasCapacity = report.capacityPerSecond !== null;
   const metricIds = capacityMetricIds.filter((metric) => metric !== "instancesNeeded" || !isVendorScaled(node));
+  const figures = hasCapacity ? metricIds : basicMetricIds;
   return (
     <section className={styles["section"]}>
       <h4>{title ?? `Steady state at ${formatMultiple(load)} load`}</h4>
       <dl className={styles["metrics"]}>
-        {(hasCapacity ? metricIds : basicMetricIds).map((metric) => (
-          <MetricEntry
-            key={metric}
-            reference={{ of: "node", id, figure: metric }}
-            definition={nodeMetrics[metric]}
-            row={report}
-            subject={name}
-          />
-        ))}
+        {metricEntries(nodeMetrics, report, name, figures, (figure) => ({ of: "node", id, figure }))}
         {renderOptionalMetrics(report, name)}
       </dl>
       <PriorityAndQuotaMetrics report={report} />
@@ -145,19 +101,13 @@ function PriorityAndQuotaMetrics({ report: { id, priorities = [], quotas = [] } 
 
 function PriorityMetricList({ id, row }: { readonly id: string; readonly row: PriorityReport }) {
   const { priority } = row;
+  const name = `${priority} priority`;
+  const figures = ["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const;
   return (
     <>
-      <h4>{capitalize(priority)} priority</h4>
+      <h4>{capitalize(name)}</h4>
       <dl className={styles["metrics"]}>
-        {(["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const).map((metric) => (
-          <MetricEntry
-            key={metric}
-            reference={{ of: "priority", id, priority, figure: metric }}
-            definition={priorityMetrics[metric]}
-            row={row}
-            subject={`${priority} priority`}
-          />
-        ))}
+        {metricEntries(priorityMetrics, row, name, figures, (figure) => ({ of: "priority", id, priority, figure }))}
       </dl>
     </>
   );
@@ -165,20 +115,13 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
 
 function QuotaMetricList({ id, row }: { readonly id: string; readonly row: QuotaReport }) {
   const { journey } = row;
+  const figures = ["refusedShare", "refusedPerSecond", "usersOver"] as const;
   const name = useSession(({ design }) => journeyName(design, journey));
   return (
     <>
       <h4>Per-user rate limit for {name}</h4>
       <dl className={styles["metrics"]}>
-        {(["refusedShare", "refusedPerSecond", "usersOver"] as const).map((metric) => (
-          <MetricEntry
-            key={metric}
-            reference={{ of: "quota", id, journey, figure: metric }}
-            definition={quotaMetrics[metric]}
-            row={row}
-            subject={name}
-          />
-        ))}
+        {metricEntries(quotaMetrics, row, name, figures, (figure) => ({ of: "quota", id, journey, figure }))}
       </dl>
     </>
   );

@@ -8,29 +8,32 @@ import {
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 
-interface MetricEntryProps<Row> {
-  readonly reference: MetricReference;
-  readonly definition: DisplayMetric<Row>;
-  readonly row: Row;
-  /** The name of the metric's subject, such as "Redirect API". */
-  readonly subject: string;
-  /** Text that replaces the number, such as "saturated". */
-  readonly text?: string | undefined;
-}
-
-/** One label and value in a list of metrics. Clicking the value opens its explanation. */
-export function MetricEntry<Row>({ reference, definition, row, subject, text }: MetricEntryProps<Row>) {
-  const heading = metricHeading(definition);
-  return (
-    <div>
-      <dt>{heading}</dt>
-      <dd>
-        <MetricLink metric={reference} label={`${heading.toLowerCase()} of ${subject}`}>
-          {text ?? formatMetricCompact(definition, row)}
-        </MetricLink>
-      </dd>
-    </div>
-  );
+/**
+ * Returns labels and values for a list of metrics. Clicking a value opens its explanation.
+ * @param subject The name of the metrics' subject, such as "Redirect API".
+ * @param texts Replacements for some numbers, such as "saturated".
+ */
+export function metricEntries<Row, Figure extends string>(
+  definitions: Readonly<Record<NoInfer<Figure>, DisplayMetric<NoInfer<Row>>>>,
+  row: Row,
+  subject: string,
+  figures: readonly Figure[],
+  referenceTo: (figure: Figure) => MetricReference,
+  texts?: Partial<Record<NoInfer<Figure>, string>>,
+): ReactNode {
+  return figures.map((figure) => {
+    const heading = metricHeading(definitions[figure]);
+    return (
+      <div key={figure}>
+        <dt>{heading}</dt>
+        <dd>
+          <MetricLink metric={referenceTo(figure)} label={`${heading.toLowerCase()} of ${subject}`}>
+            {texts?.[figure] ?? formatMetricCompact(definitions[figure], row)}
+          </MetricLink>
+        </dd>
+      </div>
+    );
+  });
 }
 
 interface MetricLinkProps {
