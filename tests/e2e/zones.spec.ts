@@ -42,4 +42,6 @@ test("simulates and saves the outage of a zone that isn't drawn", { tag: "@prove
   await page.getByRole("button", { name: "Simulate", exact: true }).click();
   await expect(page.getByRole("button", { name: /^Pause/ })).toBeVisible();
   await expect(componentNode(page, "Queue")).toContainText(/down/i, { timeout: 30_000 });
+  await expect(page.locator("[data-numbers]:not(:visible)")).toHaveCount(0);
+  await expect(page.locator("[data-label-of]").first()).toHaveText(/^[\d,.]+\//);
 });

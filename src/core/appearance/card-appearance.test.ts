@@ -137,7 +137,7 @@ describe("metrics", () => {
     const [, , worker, cause] = cardsOf(
       50,
       { id: "queue", kind: "queue" },
-      { id: "worker", kind: "worker", settings: { holdsWorkerWhileWaiting: true } },
+      { id: "worker", kind: "worker", settings: { instances: 20, holdsWorkerWhileWaiting: true } },
       database,
     );
     expect([worker?.status?.value, worker?.state, worker && tagAppearance(worker), cause?.state]).toEqual([

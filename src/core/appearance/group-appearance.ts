@@ -143,8 +143,9 @@ function rateNounOf(design: Design, catalog: Catalog, edges: readonly DesignEdge
 }
 
 /** Says what a line to a collapsed group stands for. */
-export function mergedEdgeLabel(edges: readonly DesignEdge[]): string {
-  return edges.length > 1 ? formatUnits(edges.length, "connection") : (edges[0]?.name ?? "");
+export function mergedEdgeLabel(edges: readonly DesignEdge[], hasCount: boolean): string {
+  if (edges.length === 1) return edges[0]?.name ?? "";
+  return hasCount ? formatUnits(edges.length, "connection") : "";
 }
 
 /** A merged connection is down only if all of its connections are. If some are, it's marked like an overload. */

@@ -26,7 +26,7 @@ test("draws a card with the contents, the entering traffic, and the busiest comp
   expect(textOf()).toContain("Orders 4 components 2 1 1 Mailer");
   const text = textOf({ hasAllNumbers: true });
   expect(text).toContain("Orders 4 components 2 1 1 200 req/s in Checkout 63% util");
-  expect(text).toMatch(/200\/s, 2 connections 100\/s$/);
+  expect(text).toMatch(/200\/s 100\/s$/);
   expect(textOf()).not.toMatch(/Cart|Ledger|Idempotent/);
 });
 

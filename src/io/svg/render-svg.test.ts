@@ -72,7 +72,8 @@ describe("renderSvg", () => {
     const [quiet, full] = [false, true].map((hasAllNumbers) =>
       textsOf(renderSvg(design, catalog, reportOf(design), { ...plain, hasAllNumbers })).join(" "),
     );
-    for (const text of ["Redirect API 4 instances", "on cache miss", "Region eu-west"]) expect(quiet).toContain(text);
+    for (const text of ["Redirect API 4 × c7g.2xlarge", "on cache miss", "Region eu-west"])
+      expect(quiet).toContain(text);
     expect(quiet).not.toContain("util");
     expect(full).toContain("54% util");
   });

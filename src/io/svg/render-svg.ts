@@ -211,7 +211,7 @@ export function drawDiagram(
       const label =
         merged === undefined
           ? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites }).label
-          : mergedEdgeLabel(merged);
+          : mergedEdgeLabel(merged, isSketch);
       const rate = hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
       const text = joinNonEmpty([rate !== null && formatRate(rate), label], ", ");
       return [id, { ...appearance.edgeStyle(edge), text }] as const;

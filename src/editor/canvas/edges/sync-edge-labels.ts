@@ -179,7 +179,7 @@ function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap
     const hasRate = hasMetrics && metrics !== undefined && !isCut && (!isQuiet || live !== null);
     const label =
       merged.length > 0
-        ? mergedEdgeLabel(merged)
+        ? mergedEdgeLabel(merged, !shouldShowMetrics(state))
         : edgeTextOf(design, edge, metrics, { hasMetrics, isQuiet, hitRatio, isCut, hasWrites }).label;
     const text = joinNonEmpty([hasRate && rateSlot, label], ", ");
     if (text !== "") labelTexts.set(edge.id, text);

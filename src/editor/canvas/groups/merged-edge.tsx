@@ -78,7 +78,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
       return displayedEdgeState(edge, targetState, journeyEdges?.has(edge.id) === true);
     }),
   );
-  const label = mergedEdgeLabel(edges);
+  const label = mergedEdgeLabel(edges, true);
   const ends = `${nameOf(design, source)} to ${nameOf(design, target)}`;
   const isDimmed = isUnchanged || isOffSlide;
   const path = roundedPath(points);

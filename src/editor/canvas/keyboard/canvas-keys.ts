@@ -16,7 +16,10 @@ export function isCanvasKeyTarget(target: EventTarget | null, frame: HTMLElement
   const isInCanvas = target === document.body || (target instanceof Node && frame.contains(target));
   return (
     isInCanvas &&
-    !(target instanceof HTMLElement && target.matches("input, textarea, button, a, [role=link], [role=menuitem]"))
+    !(
+      target instanceof HTMLElement &&
+      target.matches("input, select, textarea, button, a, [role=link], [role=menuitem]")
+    )
   );
 }
 
