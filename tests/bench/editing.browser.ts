@@ -19,7 +19,7 @@ test("the load slider and quick add", async ({ browser }) => {
     const page = await browser.newPage({ reducedMotion: "reduce" });
     await page.addInitScript(() => localStorage.setItem("plimsoll.panes", JSON.stringify({ isRightFolded: false })));
     await page.goto(url);
-    await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
     await dropFile(page, "large.plimsoll.json", linkedSystemsFile(100));
     await expect(page.getByText(metricsText).first()).toBeVisible({ timeout: 120_000 });
     const measure = async (act: () => Promise<void>) => {

@@ -29,7 +29,7 @@ test("a design can be drawn, saved, imported, simulated, laid out, and exported"
     });
   const importFromHome = async (name: string, text: string) => {
     await user.click(button(/^All designs/));
-    await user.find(button(/^New design/));
+    await user.find(button(/^Blank canvas/));
     await user.dropFile(name, text);
   };
   const closeDialog = async () => {

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { dropFile, openTemplate, renameDesign, savedIndicator } from "./support/editor.ts";
+import { clickMenuItem, dropFile, openTemplate, renameDesign, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Stubs the native save dialog, which tests can't control, with a file in the origin private file system. */
@@ -27,7 +27,8 @@ test("automatic backup rewrites the chosen file when the home page opens, until 
   await stubSaveFilePicker(page);
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
-  await page.getByRole("button", { name: "Set up automatic backup…" }).click();
+  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
+  await clickMenuItem(page, "Set up automatic backup…");
   await expect(page.getByText("and backed up to Mine.zip. The last backup was today.")).toBeVisible();
   const first = await readBackupFile(page);
   expect(first.length).toBeGreaterThan(100);
@@ -49,8 +50,9 @@ test("automatic backup rewrites the chosen file when the home page opens, until 
   await expect(otherPage.getByRole("link", { name: "Open Links, second thoughts" })).toBeVisible();
   await otherContext.close();
 
-  await page.getByRole("button", { name: "Stop automatic backup" }).click();
-  await expect(page.getByRole("button", { name: "Set up automatic backup…" })).toBeVisible();
+  await clickMenuItem(page, "Stop automatic backup");
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await expect(page.getByRole("menuitem", { name: "Set up automatic backup…" })).toBeVisible();
   await page.reload();
   await expect(page.getByText("in this browser only")).toBeVisible();
   expect(second.equals(await readBackupFile(page))).toBe(true);
@@ -60,6 +62,8 @@ test("automatic backup is not offered if the browser has no save file picker", {
   await page.addInitScript(() => Reflect.deleteProperty(window, "showSaveFilePicker"));
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
-  await expect(page.getByRole("button", { name: "Back up all designs" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Set up automatic backup…" })).toHaveCount(0);
+  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await expect(page.getByRole("menuitem", { name: "Back up all designs" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "Set up automatic backup…" })).toHaveCount(0);
 });

@@ -89,6 +89,7 @@ test("the trash restores designs and deletes them only after confirmation", asyn
     await page.getByRole("menuitem", { name: "Delete permanently" }).click();
     await page.getByRole("button", { name: "Delete permanently" }).click();
     await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Recent designs" })).toBeHidden();
     await expect(moreButton).toHaveCount(0);
   });
 });

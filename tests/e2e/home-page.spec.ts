@@ -7,9 +7,8 @@ test("the home page reopens the last design, shows its max throughput, and start
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
-  await expect(card).toContainText("Continue where you left off");
   await expect(card).toContainText(/Max throughput:? [\d,]+\sreq\/s/u, { timeout: 30_000 });
-  await card.getByRole("link", { name: "Continue", exact: true }).click();
+  await card.getByRole("link").click();
   await expect(designName(page)).toHaveValue("URL shortener");
 
   await page.getByRole("button", { name: "All designs" }).click();
@@ -22,33 +21,62 @@ test("the home page reopens the last design, shows its max throughput, and start
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
 
-test("the home page opens templates from the command palette, sorts designs, and starts a failure drill", {
+test("the home page opens templates from the command palette, sorts designs, and starts each exercise", {
   tag: "@prove",
 }, async ({ page }) => {
   const names = page.getByRole("link", { name: /^Open / });
   const open = async (query: string, name: string) => {
-    await page.keyboard.press("Control+k");
+    await page.keyboard.press(query === "chat" ? "/" : "Control+k");
     await page.keyboard.type(query);
     await page.keyboard.press("Enter");
     await expect(designName(page)).toHaveValue(name);
     await expect(savedIndicator(page)).toBeVisible();
     await page.getByRole("button", { name: "All designs" }).click();
-    await expect(page.getByRole("heading", { level: 1, name: "Your designs" })).toBeAttached();
+    await expect(page.getByRole("heading", { name: "Recent designs" })).toBeAttached();
   };
   await page.goto("/");
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+  await expect(page.getByRole("main").getByRole("button")).toHaveCount(7);
+  await open("retry storm", "Lesson: retry storm");
+  await open("cache stampede", "Lesson: cache stampede");
   await open("chat", "Chat application");
   await open("url short", "URL shortener");
   await open("notification", "Notification system");
   const listedNames = () =>
     names.evaluateAll((links) => links.map((link) => link.getAttribute("aria-label")?.slice(5)));
-  expect(await listedNames()).toEqual(["Notification system", "URL shortener", "Chat application"]);
+  expect(await listedNames()).toEqual([
+    "Notification system",
+    "URL shortener",
+    "Chat application",
+    "Lesson: cache stampede",
+  ]);
+  await page.getByRole("link", { name: "All 5 designs" }).click();
+  await expect(page.getByRole("heading", { name: "Your designs" })).toBeFocused();
   await page.getByRole("button", { name: "Sorted by: Last modified" }).click();
   await page.getByRole("menuitemcheckbox", { name: "Name" }).click();
-  expect(await listedNames()).toEqual(["Notification system", "Chat application", "URL shortener"]);
+  expect(await listedNames()).toEqual([
+    "Chat application",
+    "Lesson: cache stampede",
+    "Lesson: retry storm",
+    "Notification system",
+    "URL shortener",
+  ]);
+  await page.getByRole("searchbox", { name: "Search designs" }).fill("storm");
+  await expect(names).toHaveCount(1);
+  await page.getByRole("link", { name: "Home" }).click();
+  await page.getByRole("link", { name: "Practice" }).click();
 
-  await page.getByRole("combobox", { name: "System" }).selectOption("Photo sharing sharded by user");
-  await page.getByRole("region", { name: "Failure drill" }).getByRole("button", { name: "Start" }).click();
+  const start = async (name: string) => {
+    await page.getByRole("combobox", { name: "System" }).selectOption("Photo sharing sharded by user");
+    await page.getByRole("button", { name }).click();
+  };
+  await start("Set a goal");
+  await expect(page.getByRole("combobox", { name: "Condition" })).toBeVisible();
+  await page.goBack();
+  await start("Start on-call exercise");
+  await expect(page.getByRole("heading", { name: /^On call for Photo sharing/ })).toBeAttached();
+  await page.goBack();
+  await start("Start failure drill");
   await expect(designName(page)).toHaveValue("Photo sharing sharded by user");
   await expect(page.getByRole("dialog").getByRole("radio", { name: "Practice" })).toBeChecked();
 });

@@ -185,6 +185,7 @@ test("an interview started from a link is recorded, scored, and compared with an
   // Only interviews for the same version of a question are comparable.
   await openRecording(page, JSON.stringify({ ...JSON.parse(recordingText), question: recording.question }));
   await pressButton(page, "All designs");
+  await page.getByRole("link", { name: "Practice" }).click();
   const checkboxes = region(page, "Your interviews").getByRole("checkbox");
   await expect(checkboxes).toHaveCount(2);
   for (const checkbox of await checkboxes.all()) await checkbox.press("Space");

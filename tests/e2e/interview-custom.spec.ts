@@ -27,7 +27,7 @@ async function copyForAiReview(page: Page): Promise<string> {
 }
 
 test("an interviewer starts with their own prompt in four actions", async ({ page, context }) => {
-  await page.goto("/");
+  await page.goto("/#/practice");
   await pressButton(page, "Practice an interview");
   await page.getByLabel("Your own prompt").fill(prompt);
   await pressButton(page, "Interview someone");
@@ -43,6 +43,7 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   await candidate.keyboard.press("Tab");
   await candidate.getByRole("combobox", { name: "Park a car" }).selectOption("write");
   await goToPhase(page, "Estimate");
+  await pressButton(region(candidate, "Estimation"), /^Find a spot/);
   await region(candidate, "Estimation")
     .getByLabel(/rate.*Find a spot/i)
     .fill("90000");
@@ -89,7 +90,7 @@ test("a design becomes a take-home question without its answers", { tag: "@prove
   baseURL,
 }) => {
   await page.goto("/");
-  await pressButton(page, "New design");
+  await pressButton(page, /^Blank canvas/);
   await expect(designName(page)).toBeVisible();
   await quickAdd(page, "Users reads 900/s writes 100/s -> lb -> api -> cassandra");
   await expect.poll(() => utilization(page, "Cassandra")).toBeGreaterThan(0);
@@ -102,7 +103,7 @@ test("a design becomes a take-home question without its answers", { tag: "@prove
 
   const candidate = await browser.newPage({ baseURL: baseURL ?? "" });
   await candidate.goto("/");
-  await expect(button(candidate, "New design")).toBeVisible();
+  await expect(button(candidate, /^Blank canvas/)).toBeVisible();
   await dropFile(candidate, copy.name, copy.bytes);
   await pressButton(candidate.getByRole("dialog"), "Start");
   await goToPhase(candidate, "Design");

@@ -136,7 +136,7 @@ test("a second attempt gets another curveball, shows what changed, and leads to 
   await pressButton(page, "Practice again");
   expect(await attempt("Browsers -> lb -> api -> redis, dynamodb")).not.toContain("on TV");
   await expect(region(page, "Since your last attempt")).toContainText(/Improved.*cache.*Got worse.*asked about load/);
-  await page.goto("./#/");
+  await page.goto("./#/practice");
   await expect(region(page, "Your interviews")).toContainText("Problem navigation was your weakest area");
   await pressButton(page, "Start “Rate limiter”");
   await expect(page.getByText("Design a rate limiter").first()).toBeVisible();

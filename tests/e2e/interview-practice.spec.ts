@@ -151,6 +151,7 @@ test("a careful attempt with two slips reaches senior in every view", async ({ p
   await waitForScores(page);
   await expect(button(region(page, "Level reached: Senior"), "Technical depth Senior")).toBeVisible();
   await pressButton(page, "All designs");
+  await page.getByRole("link", { name: "Practice" }).click();
   await expect(region(page, "Your interviews")).toContainText("Reached senior");
 });
 

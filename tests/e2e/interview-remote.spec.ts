@@ -190,7 +190,7 @@ test("an interview room survives reloads, shares notes, and admits one candidate
   await expect(currentPhase(candidate)).toContainText("Design");
   expect(await readDecrypted(candidate)).not.toContain(secret);
 
-  await interviewer.goto("/");
+  await interviewer.goto("/#/practice");
   await expect(interviewer.getByRole("link", { name: "Resume" })).toBeVisible();
   expect(await dumpStorage(interviewer)).not.toMatch(/"trashedAtMs":\d/);
   await candidate.reload();

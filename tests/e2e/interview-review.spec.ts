@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
 import {
   captureDownload,
+  clickMenuItem,
   componentNode,
   designName,
   dropFile,
@@ -75,6 +76,7 @@ test("a review shows the level, next steps, and reference, and replays by keyboa
   await expect(designName(page)).toHaveValue("URL shortener, minute 0");
   await expect(components(page)).toHaveCount(2);
   await pressButton(page, "All designs");
+  await page.getByRole("link", { name: "Practice" }).click();
   await expect(region(page, "Your interviews")).toContainText("Reached junior");
   await expect(region(page, "Next question")).toContainText("was your weakest area");
   await region(page, "Your interviews").getByRole("link").press("Enter");
@@ -133,18 +135,19 @@ test("importing a backup restores a running interview and a goal, and a second i
   await page.clock.fastForward("06:10");
   await quickAdd(page, "Browsers -> api");
   await pressButton(page, "All designs");
-  await pressButton(page, /^New design/);
+  await pressButton(page, /^Blank canvas/);
   await expect(designName(page)).toHaveValue("Untitled design");
   await quickAdd(page, "fans 1k/s -> api");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(0);
   await runCommandWhenAnalyzed(page, "Set a goal");
   await pressButton(region(page, "Goal"), "Add");
   await pressButton(page, "All designs");
-  const { name, bytes } = await captureDownload(page, () => pressButton(page, "Back up all designs"));
+  await page.getByRole("link", { name: "Practice" }).click();
+  const { name, bytes } = await captureDownload(page, () => clickMenuItem(page, "Back up all designs"));
   await expect(page.getByText("Saved a backup of 2 designs, 1 interview, and 1 goal.").first()).toBeVisible();
   const other = await browser.newPage({ baseURL: baseURL ?? "" });
   await other.goto("/");
-  await expect(button(other, "New design")).toBeVisible();
+  await expect(button(other, /^Blank canvas/)).toBeVisible();
   await dropFile(other, name, bytes);
   await expect(other.getByText("Added 2 designs, 1 interview, and 1 goal.").first()).toBeVisible();
   await dropFile(other, name, bytes);
@@ -152,6 +155,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await other.getByRole("link", { name: "Open Untitled design" }).click();
   await expect(region(other, "Goal")).toContainText("The design handles 10× peak load");
   await pressButton(other, "All designs");
+  await other.getByRole("link", { name: "Practice" }).click();
   await region(other, "Your interviews").getByRole("link", { name: "Resume" }).click();
   await expect(currentPhase(other)).toHaveText("Design · 6 of 12 min");
   await finishInterview(other);
@@ -159,7 +163,8 @@ test("importing a backup restores a running interview and a goal, and a second i
 
   await test.step("a later backup finishes the interview in the first browser", async () => {
     await pressButton(other, "All designs");
-    const later = await captureDownload(other, () => pressButton(other, "Back up all designs"));
+    await expect(button(other, /^Blank canvas/)).toBeVisible();
+    const later = await captureDownload(other, () => clickMenuItem(other, "Back up all designs"));
     await dropFile(page, later.name, later.bytes);
     // Confirming the routes changed the interview's design, so it's restored as a copy.
     await expect(page.getByText(/^Added 1 design and 1 interview, skipped 1/).first()).toBeVisible();
@@ -177,7 +182,7 @@ test("a custom question opens from a file, and a corrupt recording reports the p
   tag: "@prove",
 }, async ({ page }) => {
   await page.goto("/");
-  await expect(button(page, "New design")).toBeVisible();
+  await expect(button(page, /^Blank canvas/)).toBeVisible();
   await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
   await expect(page.getByRole("dialog")).toContainText("$.events[2].topic");
   await page.keyboard.press("Escape");

@@ -45,7 +45,7 @@ test("if the browser deletes the database, the last saved designs are restored w
 test("a finished interview is restored from the local backup until it's deleted", async ({ page }) => {
   await openRecording(page);
   await deleteDatabase(page);
-  await page.goto("/");
+  await page.goto("/#/practice");
   await expect(region(page, "Your interviews").getByRole("link")).toContainText("Short links");
   await pressButton(page, "Delete recording");
   await pressButton(page, "Delete permanently");

@@ -15,7 +15,7 @@ const templateUrl = new URL("../../src/io/templates/failover-lost-writes.plimsol
 
 test("on-call mode finds a slow database in three checks and repairs it", async ({ page }) => {
   await page.goto("/");
-  await expect(button(page, /^New design/)).toBeVisible();
+  await expect(button(page, /^Blank canvas/)).toBeVisible();
   await dropFile(page, "lesson.plimsoll.json", readFileSync(templateUrl));
   await componentNode(page, "Primary DB A").waitFor();
   await runCommandWhenAnalyzed(page, "Start on-call exercise");
@@ -50,7 +50,7 @@ test("on-call mode finds a slow database in three checks and repairs it", async 
 
 test("a goal updates as instances change, survives a reload, and exports as a question", async ({ page }) => {
   await page.goto("/");
-  await pressButton(page, /^New design/);
+  await pressButton(page, /^Blank canvas/);
   await designName(page).waitFor();
   await quickAdd(page, "fans 1k/s -> api");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(10);

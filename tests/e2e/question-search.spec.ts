@@ -2,7 +2,7 @@ import { expect, test } from "./support/test.ts";
 
 test("a question is found by its usual name in the command palette and in the start dialog", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "Practice an interview" })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Practice" })).toBeVisible();
   await page.keyboard.press("Control+K");
   await page.getByRole("dialog", { name: "Commands" }).getByRole("combobox").fill("design whatsapp");
   await expect(page.getByRole("option", { name: "Chat app", exact: true, selected: true })).toBeVisible();

@@ -2,14 +2,13 @@ import { designName } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("templates can be filtered by text, tag, and group, and opened by keyboard", async ({ page }) => {
-  await page.goto("/");
+  await page.goto("/#/templates");
   const cards = page.getByRole("main").getByRole("listitem");
   const search = page.getByRole("searchbox", { name: "Search templates" });
-  await expect(cards).toHaveCount(73);
-  await expect(cards.first()).toContainText("Blank canvas");
+  await expect(cards).toHaveCount(72);
 
   await test.step("thumbnails are prebuilt with logos, and load when they come into view", async () => {
-    const first = cards.nth(1).locator("img");
+    const first = cards.first().locator("img");
     await expect(first).toHaveAttribute("src", /\/url-shortener-light-[\w-]{8}\.svg$/);
     const response = await page.request.get((await first.getAttribute("src")) ?? "");
     expect(await response.text()).toContain('id="logo-');
@@ -27,7 +26,7 @@ test("templates can be filtered by text, tag, and group, and opened by keyboard"
   await page.keyboard.type("no such system");
   await expect(page.getByText("No templates match “no such system”")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(cards).toHaveCount(73);
+  await expect(cards).toHaveCount(72);
 
   await cards
     .filter({ hasText: "Order processing with a saga" })

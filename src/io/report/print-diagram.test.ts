@@ -84,5 +84,7 @@ test.each([
   ["reads 80/s writes 40/s", "on write or miss"],
 ])("with %s, the connection to a cached database reads %j", (rates, label) => {
   const design = sketchFrom(`users ${rates} -> api -> redis, postgres`);
-  expect(new DiagramPrinter({ design, catalog }, solve(design).report, {}).onPage().svg).toContain(label);
+  expect(new DiagramPrinter({ design, catalog, hasAllNumbers: true }, solve(design).report, {}).onPage().svg).toContain(
+    label,
+  );
 });

@@ -25,7 +25,7 @@ export async function waitForScores(page: Page): Promise<void> {
 
 export async function openRecording(page: Page, text: string | Buffer = recordingText): Promise<void> {
   await page.goto("/");
-  await expect(button(page, "New design")).toBeVisible();
+  await expect(button(page, /^Blank canvas/)).toBeVisible();
   await dropFile(page, "interview.plimsoll-interview.json", text);
   await waitForScores(page);
 }

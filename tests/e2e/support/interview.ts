@@ -11,7 +11,7 @@ export const pressButton = (within: Page | Locator, name: string | RegExp): Prom
   button(within, name).press("Enter");
 
 export async function chooseQuestion(page: Page, title = "URL shortener", level = "Mid"): Promise<void> {
-  await page.goto("/");
+  await page.goto("/#/practice");
   await pressButton(page, "Practice an interview");
   await page.getByLabel("Search questions").fill(title);
   await page.getByRole("radio", { name: level, exact: true }).press("Space");

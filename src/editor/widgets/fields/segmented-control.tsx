@@ -1,5 +1,4 @@
 import { type ReactNode, useId } from "react";
-import { VisuallyHidden } from "../visually-hidden.tsx";
 import styles from "./segmented-control.module.css";
 
 interface SegmentedControlProps<Value extends string | number> {
@@ -7,8 +6,6 @@ interface SegmentedControlProps<Value extends string | number> {
   readonly value: Value;
   readonly options: readonly { readonly value: Value; readonly label: string; readonly icon?: ReactNode }[];
   readonly onChange: (value: Value) => void;
-  /** Shows only the icons. Screen readers still announce the labels. */
-  readonly hideOptionText?: boolean;
   readonly disabled?: boolean;
 }
 
@@ -18,14 +15,13 @@ export function SegmentedControl<Value extends string | number>({
   value,
   options,
   onChange,
-  hideOptionText = false,
   disabled = false,
 }: SegmentedControlProps<Value>) {
   const name = useId();
   return (
     <fieldset className={styles["group"]} aria-label={label} disabled={disabled}>
       {options.map((option) => (
-        <label key={option.value} className={styles["option"]} title={hideOptionText ? option.label : undefined}>
+        <label key={option.value} className={styles["option"]}>
           <input
             type="radio"
             name={name}
@@ -34,7 +30,7 @@ export function SegmentedControl<Value extends string | number>({
             onChange={() => onChange(option.value)}
           />
           {option.icon}
-          {hideOptionText ? <VisuallyHidden>{option.label}</VisuallyHidden> : option.label}
+          {option.label}
         </label>
       ))}
     </fieldset>

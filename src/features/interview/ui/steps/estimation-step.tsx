@@ -59,7 +59,7 @@ export function EstimationStep({ ownJourneys }: StepProps): ReactElement {
     <>
       <HelpText>
         {ownJourneys
-          ? `Estimate each journey's peak rate, which starts at ${initialRate} req/s.`
+          ? `Open each journey to estimate its peak rate, which starts at ${initialRate} req/s.`
           : "Enter a number or a calculation. An estimate within 2× counts as correct."}
       </HelpText>
       {ownJourneys}
