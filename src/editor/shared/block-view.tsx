@@ -1,5 +1,7 @@
 import { Fragment, type ReactNode, useState } from "react";
+import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { required } from "#src/core/util/required.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -8,7 +10,7 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { type Blocks, type Run, richCell, type TableBlock } from "#src/io/report/document.ts";
 import { type Column, Table } from "../widgets/table.tsx";
 import styles from "./block-view.module.css";
-import { useHighlight } from "./use-highlight.ts";
+import { isInspectorHiddenSlice } from "./show-settings.ts";
 
 interface TableOptions {
   /** A longer table has a button that shows more rows. */
@@ -68,7 +70,6 @@ const pageSize = 50;
 function TableView({ table, ...options }: TableOptions & { readonly table: TableBlock }): ReactNode {
   const { maxRows = 20, isSortable, onSelect, onExplain, noteOf } = options;
   const session = useSessionCommands();
-  const highlight = useHighlight();
   const selectedId = useSession(({ selectedNodes }) => (selectedNodes.size === 1 ? [...selectedNodes][0] : null));
   const [addedRows, setAddedRows] = useState(0);
   const rows = table.rows.map((cells, index) => ({ index, cells, subject: richCell(cells[0]) }));
@@ -112,10 +113,16 @@ function TableView({ table, ...options }: TableOptions & { readonly table: Table
     }),
   );
 
+  function highlight(nodes: readonly string[] = [], edges: readonly string[] = []): void {
+    const drawnEdges = edges.filter((id) => !isDerivedId(id));
+    session.select(nodes.map(ownerId), drawnEdges);
+    // A path has no settings of its own, so the table stays in view.
+    if (nodes.length > 1) uiStore(session).set(isInspectorHiddenSlice, true);
+  }
   function select(key: string): void {
     const { index, subject } = required(rows[Number(key)], "table row");
     if (onSelect) onSelect(index);
-    else highlight(subject.nodes ?? [], subject.edges);
+    else highlight(subject.nodes, subject.edges);
   }
   const isSelectable = onSelect || rows.some(({ subject }) => subject.nodes ?? subject.edges);
   return (
