@@ -18,11 +18,11 @@ export function InspectorPane(): JSX.Element | null {
   useWhenIdle(useIsAnalyzed() && hasNodes, preload);
   if (inspected === null || isHidden) return null;
   return (
-    <aside ref={keepFocusInPane} className={styles["pane"]} aria-label="Inspector" data-region="inspector">
-      <Suspense>
+    <Suspense>
+      <aside ref={keepFocusInPane} className={styles["pane"]} aria-label="Inspector" data-region="inspector">
         <Inspector inspected={inspected} />
-      </Suspense>
-    </aside>
+      </aside>
+    </Suspense>
   );
 }
 

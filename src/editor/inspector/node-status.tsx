@@ -10,7 +10,7 @@ import styles from "./node-usage.module.css";
 
 export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useSession((state) => state.headline);
   const row = findById(withReplicaLoads(report?.nodes ?? []), id);
   if (report === null || row === undefined) return null;
   const state = loadStateOf(row);

@@ -26,8 +26,12 @@ export function useInspectorVisibility(): void {
         const isFirstRate = before.design.journeys.size === 0 && now.redaction === null && hasTraffic(now.design);
         const wantsResult = isFirstRate || now.load !== before.load || now.requestedPage !== before.requestedPage;
         if (!isNewSelection && !wantsResult) return;
+        const ui = uiStore(session);
+        const wasClosed = ui.get(isInspectorHiddenSlice) || before.selectedNodes.size + before.selectedEdges.size === 0;
+        // Undo and redo restore a selection along with the design, which must not cover their result.
+        const isRestored = now.design !== before.design;
         closeSettings(session);
-        uiStore(session).set(isInspectorHiddenSlice, wantsResult);
+        ui.set(isInspectorHiddenSlice, wantsResult || (isRestored && wasClosed));
       }),
     [session],
   );

@@ -5,6 +5,8 @@ import { canvasItemCount, needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
+import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
@@ -125,6 +127,8 @@ function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: strin
   const { session } = tools;
   const message = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
   if (message === null) return false;
+  // The pasted components are selected, but the analysis is more useful than a list of them.
+  uiStore(session).set(isInspectorHiddenSlice, true);
   const { design, selectedNodes, undoLabel } = session.store.getState();
   // Don't scroll if an auto layout is pending, as for a large paste, because the layout moves the viewport itself.
   if (!needsLayout(design)) revealItems(tools, selectedNodes);

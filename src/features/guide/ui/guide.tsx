@@ -50,7 +50,10 @@ export function Guide({ view, inspector, onAdd }: GuideProps) {
   function close(): void {
     const pane = frame.current?.closest("[data-region]");
     showGuide(session, null);
-    requestAnimationFrame(() => pane?.querySelector<HTMLElement>("[role=tab][aria-selected=true]")?.focus());
+    const find = (selector: string): HTMLElement | null | undefined => pane?.querySelector(selector);
+    requestAnimationFrame(() =>
+      (find("[data-region=inspector] button") ?? find("[role=tab][aria-selected=true]"))?.focus(),
+    );
   }
 
   return (
