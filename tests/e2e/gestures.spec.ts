@@ -75,7 +75,7 @@ test("modifier keys change what a drag and the wheel do", async ({ page }) => {
   });
 
   await test.step("the wheel pans, and zooms with Ctrl or by preference", async () => {
-    const zoom = page.getByRole("button", { name: /^Zoom \d+%/ });
+    const zoom = page.getByRole("toolbar", { name: "View" });
     const service = await positionOf(page, "Service");
     await componentNode(page, "Service").hover();
     await page.mouse.wheel(0, 100);
@@ -100,7 +100,7 @@ test("a dragged component stays under the pointer", { tag: "@prove" }, async ({ 
   await runCommand(page, "snapping");
 
   await test.step("at any speed and zoom, until Escape cancels the drag", async () => {
-    const zoom = page.getByRole("button", { name: /^Zoom \d+%/ });
+    const zoom = page.getByRole("toolbar", { name: "View" });
     for (const [key, percent] of [
       ["Control+0", "100%"],
       ["Control+-", /^[5-9]\d%$/],
@@ -141,7 +141,7 @@ test("a dragged component stays under the pointer", { tag: "@prove" }, async ({ 
 
   await test.step("while the view pans at the edge of the canvas", async () => {
     await page.keyboard.press("Control+0");
-    await expect(page.getByRole("button", { name: /^Zoom \d+%/ })).toHaveText("100%");
+    await expect(page.getByRole("toolbar", { name: "View" })).toHaveText("100%");
     await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });
     await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
     const canvasBox = await boxOf(page.locator(".react-flow"));

@@ -11,7 +11,7 @@ const guidePane = (page: Page) => page.getByRole("region", { name: "Guide", exac
 
 test.beforeEach(async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "tickets.plimsoll.json", ticketBooking(640));
   await expect(componentNode(page, "Elasticsearch")).toContainText("%");
 });
@@ -36,6 +36,8 @@ test("the guide evaluates a cache for the design, previews its position, and add
   await expect(experiment).toContainText("Adding a cache in front of Elasticsearch is recommended");
 
   await page.keyboard.press("=");
+  await clickMenuItem(page, "System design guide");
+  await guide.getByRole("searchbox").fill("caching");
   await expect(guide).not.toContainText(/%|Elasticsearch|\/s/);
   await guide.getByRole("button", { name: "Add cache" }).click();
   await expect(page.locator(".react-flow__node-component")).toHaveCount(12);

@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { jpegBytes, pngBytes } from "#tests/support/design/sample-images.ts";
 import { boxOf, copySelection, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { captureDownload, dropFile, savedIndicator, storedDesigns } from "./support/editor.ts";
+import { captureDownload, dropFile, runCommand, savedIndicator, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.
@@ -112,8 +112,7 @@ test("an image and its alt text are exported, and form one undo step", { tag: "@
   await page.keyboard.press("Escape");
   const described = page.getByRole("group", { name: "Image: Seat map" });
   await expect(described).toBeFocused();
-  await page.getByRole("button", { name: "Export", exact: true }).click();
-  const svgSource = await captureDownload(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
+  const svgSource = await captureDownload(page, () => runCommand(page, "Export as SVG"));
   const svg = svgSource.bytes.toString("utf8");
   expect(svg.match(/<image /g)).toHaveLength(1);
   expect(svg).toContain("<title>Seat map</title>");

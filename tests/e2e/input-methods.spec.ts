@@ -82,7 +82,7 @@ async function drawWithPointer(page: Page, { calls }: InterviewDesign, activate:
 
 /** Asserts that metrics are shown, all components are in view, and none overlap. */
 async function expectCompleteDiagram(page: Page, { calls }: InterviewDesign): Promise<void> {
-  await expect(page.getByText(/^Saturates at [\d.,]+M?\sreq\/s/u)).toBeVisible();
+  await expect(page.getByRole("group", { name: /[1-9].*utilization/ }).first()).toBeVisible();
   await settledBoxOf(componentNodes(page).first());
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme });

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expectNoViolations } from "./support/accessibility.ts";
-import { allSettings, inspectorPane } from "./support/analysis-pane.ts";
+import { allSettings, inspectorPane, openInspectorGroup } from "./support/analysis-pane.ts";
 import { inspectorField } from "./support/core-tasks.ts";
 import { componentNode, dropFile, openHome } from "./support/editor.ts";
 import { InputCounter } from "./support/input-counter.ts";
@@ -14,16 +14,18 @@ test("choosing a machine takes three actions, and gives the capacity and cost th
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
-  await expect(componentNode(page, "Elasticsearch").locator("[data-tag]")).toBeVisible();
+  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/bottleneck|overloaded/i);
   const inspector = inspectorPane(page);
   const machine = inspector.getByRole("button", { name: /^Machine/ });
-  const capacity = inspector.getByText(/req\/s of .+ max/);
+  const capacity = inspector.getByText(/^It gets .+ about/);
   const cost = inspector.getByRole("button", { name: /monthly cost of/ });
-  const limit = inspector.getByRole("list", { name: "Resources" }).getByRole("listitem").filter({ hasText: "Limit" });
+  const limit = inspector.getByRole("list", { name: "Resources" }).locator("[data-limit=true]");
 
   const input = new InputCounter(page);
   await input.clickOn(componentNode(page, "Menu Postgres"));
   await expect(machine).toContainText("assumed");
+  await openInspectorGroup(page, "Utilization");
+  await openInspectorGroup(page, "Monthly cost");
   const [oldCapacity, oldCost] = [await capacity.innerText(), await cost.innerText()];
   await input.clickOn(machine);
   const option = page.getByRole("option", { name: /^db\.r6i\.xlarge/ });
@@ -35,6 +37,9 @@ test("choosing a machine takes three actions, and gives the capacity and cost th
   expect(oldCost).not.toContain(price);
   await expect(cost).toContainText(price);
   await expect(limit).toContainText(percentage);
+  await expect(inspector.getByRole("region", { name: "Status" })).toContainText(
+    `${percentage} utilization, limited by CPU`,
+  );
   await expect(capacity).not.toHaveText(oldCapacity);
   await expect(inspector.getByRole("list", { name: "Cost items" })).toContainText("1 × db.r6i.xlarge × $");
   await expect(componentNode(page, "Menu Postgres")).toHaveAccessibleName(/1 × db\.r6i\.xlarge/);

@@ -1,45 +1,67 @@
 import { analysisTab, inspectorPane, metricTile, paneSection } from "./support/analysis-pane.ts";
-import { boxOf, componentNodes } from "./support/canvas.ts";
-import { componentNode, openTemplate, runCommand, utilization } from "./support/editor.ts";
+import { boxOf, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode, loadSlider, openTemplate, runCommand, utilization } from "./support/editor.ts";
+import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the inspector exists only with a selection, and never moves or covers the tiles", async ({ page }) => {
+test("the inspector fills the pane, leads with the fix, and returns to the analysis", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openTemplate(page);
-  await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);
+  await openEmptyDesign(page);
+  await quickAdd(page, "users reads 3600/s -> api x2 -> database");
+  await expect.poll(() => utilization(page, "API")).toBe(90);
+  const api = componentNode(page, "API");
   const inspector = inspectorPane(page);
+  const status = inspector.getByRole("region", { name: "Status" });
+  const fix = inspector.getByRole("button", { name: /^Apply/ }).first();
+  const tabs = await boxOf(analysisTab(page, "Overview"));
+  await api.click();
+  await expect(status).toContainText(/It gets 3,600\sreq\/s and can handle about 4,000\./);
+  await expect(analysisTab(page, "Overview")).toBeHidden();
+  expect((await boxOf(inspector)).y).toBeLessThanOrEqual(tabs.y);
+  await expect(fix).toBeInViewport();
+  await expect(inspector).toContainText(/It gets.*Apply.*Capacity.*Product.*Monthly cost/);
+
+  await test.step("a stepper stays under the pointer when the fixes disappear", async () => {
+    const more = inspector.getByRole("button", { name: "Increase instances" });
+    await more.click();
+    const box = await boxOf(more);
+    await expect(status).toContainText("60% utilization");
+    await expect(fix).toHaveCount(0);
+    expect(await boxOf(more)).toEqual(box);
+    await page.keyboard.press("Control+z");
+    await status.hover();
+  });
+
+  await fix.click();
+  await expect.poll(() => utilization(page, "API")).toBeLessThanOrEqual(70);
+  await inspector.getByRole("button", { name: "Close inspector" }).press("Enter");
+  await expect(analysisTab(page, "Overview")).toBeFocused();
+  await page.keyboard.press("Control+z");
+  await expect.poll(() => utilization(page, "API")).toBe(90);
   await expect(inspector).toHaveCount(0);
-  const tile = await boxOf(metricTile(page, "Monthly cost"));
-  const names = new Set<string>();
-  for (let index = 0; index < 6; index += 1) {
-    await componentNodes(page).nth(index).click();
-    names.add(await inspector.getByRole("heading", { level: 2 }).innerText());
-    expect(await boxOf(metricTile(page, "Monthly cost"))).toEqual(tile);
-    const gap = (await boxOf(inspector)).y - tile.y - tile.height;
-    expect(gap).toBeGreaterThanOrEqual(0);
-    expect(gap).toBeLessThan(30);
-    await inspector.getByRole("button", { name: "Close inspector" }).click();
+
+  for (const leave of [
+    () => loadSlider(page).press("ArrowLeft"),
+    () => runCommand(page, "Overview"),
+    () => api.press("Escape"),
+    () => page.mouse.click(400, 90),
+  ]) {
+    await api.click();
+    await expect(status).toBeVisible();
+    await leave();
+    await expect(metricTile(page, "Max throughput")).toBeVisible();
     await expect(inspector).toHaveCount(0);
   }
-  expect(names.size).toBe(6);
-  await page.keyboard.press("/");
-  await expect(page.locator('[aria-keyshortcuts="/"]')).toBeFocused();
 });
 
-test("the inspector yields to a tab, and shows any selection", { tag: "@prove" }, async ({ page }) => {
+test("the inspector shows any selection", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page);
   const inspector = inspectorPane(page);
-  const instances = inspector.getByRole("textbox", { name: "Instances", exact: true });
 
-  await test.step("opening a tab minimizes the inspector until the next selection", async () => {
-    await componentNode(page, "Redirect API").click();
-    await expect(instances).toBeVisible();
-    await analysisTab(page, "Performance").click();
-    await expect(instances).toHaveCount(0);
-    await expect(inspector.getByRole("heading", { name: "Redirect API" })).toBeVisible();
-    await componentNode(page, "Link cache").click();
-    await expect(instances).toBeVisible();
-    await componentNode(page, "Link cache").press("Escape");
+  await test.step("a click on the empty canvas closes the design's settings", async () => {
+    await runCommand(page, "Design settings");
+    await expect(inspector.getByRole("heading", { name: "Design settings" })).toBeVisible();
+    await page.locator(".react-flow__pane").click({ position: { x: 4, y: 4 } });
     await expect(inspector).toHaveCount(0);
   });
 
@@ -55,12 +77,12 @@ test("the inspector yields to a tab, and shows any selection", { tag: "@prove" }
   });
 
   await test.step("a command opens its section if the pane is closed", async () => {
-    await page.getByRole("button", { name: "Analysis", exact: true }).click();
-    await expect(analysisTab(page, "Overview")).toHaveCount(0);
+    await runCommand(page, "Analysis pane");
+    await expect(inspector).toHaveCount(0);
     await runCommand(page, "Utilization by component");
     await expect(
       paneSection(page, "Utilization by component").getByText("Redirect API", { exact: true }),
     ).toBeInViewport();
-    await expect(inspector.getByRole("button", { name: "Restore inspector" })).toBeVisible();
+    await expect(inspector).toHaveCount(0);
   });
 });

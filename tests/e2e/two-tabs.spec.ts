@@ -30,7 +30,7 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
   const second = await context.newPage();
   await second.goto(page.url());
   const secondName = second.getByLabel("Design name");
-  await expect(second.getByRole("button", { name: /^Read-only/ })).toBeVisible();
+  await expect(second.getByRole("status").filter({ hasText: /^Read-only$/ })).toBeVisible();
   await expect(secondName).not.toBeEditable();
 
   await name.fill("Still from the first tab");
@@ -41,7 +41,7 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
   await second.getByRole("button", { name: "Take over editing" }).click();
   await expect(secondName).toHaveValue("Still from the first tab");
   await expect(secondName).toBeEditable();
-  await expect(page.getByRole("button", { name: /^Read-only/ })).toBeVisible();
+  await expect(page.getByRole("status").filter({ hasText: /^Read-only$/ })).toBeVisible();
 
   await secondName.fill("From the second tab");
   await secondName.press("Enter");
@@ -56,7 +56,7 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
     await name.press("Enter");
     await expect(page.getByText("Saving…")).toBeVisible();
     await second.getByRole("button", { name: "Take over editing" }).click();
-    await expect(page.getByRole("button", { name: /^Read-only/ })).toBeVisible();
+    await expect(page.getByRole("status").filter({ hasText: /^Read-only$/ })).toBeVisible();
     await unblock();
 
     await expect(secondName).toHaveValue("Saved during the takeover");
