@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { analyze, readDesign } from "#src/api/api.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { verdictOf } from "#src/io/report/sections/verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { jsonSchema, schemaText } from "#src/io/schema/json-schema.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
@@ -79,7 +79,7 @@ test("the README has the current URL shortener metrics and list of pages", async
   const metrics = Object.values(headlineTiles(context.design, context.report, null)).map(
     ({ label, value, unit }) => `${label}: **${`${value} ${unit}`.trim()}**`,
   );
-  const headline = `> ${verdictOf(context)}\n>\n> ${metrics.join(" · ")}`;
+  const headline = `> ${formatLead(context.design, context.report)}\n>\n> ${metrics.join(" · ")}`;
   const topics = formatTable(
     ["Topic", "Pages"],
     Object.entries(pagesByTask).map(([task, names]) => [

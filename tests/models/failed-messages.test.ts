@@ -8,7 +8,7 @@ import { SimulationRun } from "#src/core/engine/simulation/results/simulation-ru
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
 import { describeTotals } from "#src/core/metrics/simulation/describe-totals.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { formatOutcome } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
@@ -51,9 +51,7 @@ describe("a consumer that sends 72 calls/s to a quota of 50", () => {
     const { report } = solve(design);
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
     expect(itemById(report.nodes, "worker")?.backlog?.deadLettersPerSecond).toBe(0);
-    expect(formatOutcome(design, report, "now")).toMatch(
-      /The backlog for Worker grows by 22\smessages\/s, because Google Maps/,
-    );
+    expect(formatLead(design, report)).toMatch(/The backlog for Worker grows by 22\smessages\/s, because Google Maps/);
     expect(solve(design, 0.98 * Number(report.maxLoad)).report.verdict.overloaded).toBe(false);
     const simulated = simulate(design, 160);
     expectNear(itemById(simulated.nodes, "google-maps")?.arrivalsPerSecond, 72);

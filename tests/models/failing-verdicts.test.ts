@@ -30,7 +30,7 @@ const single = (kind: string, settings: object): Design =>
   designOf({ nodes: [client, ["it", kind, settings]], edges: [["client", "it"]] });
 
 it.each([
-  ["a documented quota", "users 15k/s -> aws api gateway -> api", "Fail", true, /^Overloaded.*its quota is 10,000/],
+  ["a documented quota", "users 15k/s -> aws api gateway -> api", "Fail", true, /is overloaded.*its quota is 10,000/],
   [
     "a documented quota behind a queue",
     "users writes 150/s -> queue -> worker -> twilio",
@@ -57,7 +57,7 @@ it.each([
     single("service", serves(12, 1, { queueLimit: 10 })),
     "Fail",
     true,
-    /it is saturated/,
+    /^it is overloaded/,
   ],
   ["a quota as high as the default capacity", "users writes 12k/s -> fcm", "Fail", true, /its quota is 10,000/],
   ["a quota in other units", "users writes 100/s -> dynamodb 25 wcu", "Fail", true, /its quota of 25 WCU allows 25/],
@@ -74,30 +74,24 @@ it.each([
     single("rate-limiter", { rateLimitPerSecond: 20 }),
     "Fail",
     false,
-    /^Failing.*error rate of 80%/,
+    /^Requests fail.*error rate of 80%/,
   ],
-  ["a gateway timeout", "users 1/s -> envoy -> report api 20000 ms", "Fail", false, /^Failing/],
+  ["a gateway timeout", "users 1/s -> envoy -> report api 20000 ms", "Fail", false, /^Requests fail/],
   [
     "a gateway timeout for some requests",
     "users 1/s -> envoy -> report api 14990 ms",
     "Fail",
     false,
-    /^Failing.*error rate/,
+    /^Requests fail.*error rate/,
   ],
   [
     "a gateway timeout with an SLO",
     "users 1/s 99.9% availability -> aws api gateway -> report api 40000 ms",
     "Fail",
     false,
-    /^Failing/,
+    /^Requests fail/,
   ],
-  [
-    "a capacity behind a gateway timeout",
-    "users 50k/s -> alb -> api x1",
-    "At risk",
-    true,
-    /^May be overloaded.*is saturated/,
-  ],
+  ["a capacity behind a gateway timeout", "users 50k/s -> alb -> api x1", "At risk", true, /^API is overloaded/],
 ])("shows one verdict and no check mark if traffic exceeds %s", (_, source, label, overloaded, text) => {
   const { report, banner, tiles, hasOverloadedCard } = viewsOf(
     typeof source === "string" ? sketchFrom(source) : source,
@@ -105,7 +99,7 @@ it.each([
   expect(banner).toMatchObject({ label, text: expect.stringMatching(text) });
   expect(report.verdict.passed).toBe(label !== "Fail" && !overloaded);
   expect(report.verdict.overloaded).toBe(overloaded || report.journeys.some(isStalled));
-  expect(tiles.throughput.status).toBe(label === "Fail" ? "missed" : "near");
+  expect(tiles.throughput.status).toBe(label === "Fail" || overloaded ? "missed" : "near");
   expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
   expect(hasOverloadedCard).toBe(overloaded);
 });
@@ -118,7 +112,7 @@ it("passes within SendGrid's quota, and if a gateway rejects requests on purpose
 it("shows Pass and check marks only if there's an SLO or a budget", () => {
   const design = sketchFrom("users 1k/s -> api x8");
   const { banner, tiles } = viewsOf(design);
-  expect(banner).toMatchObject({ label: "Load checked", text: expect.stringMatching(/^No overload at .*1,000\sreq/) });
+  expect(banner).toMatchObject({ label: "Load checked", text: expect.stringMatching(/^Handles 1,000\sreq/) });
   expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
   for (const requirements of [{ monthlyBudget: 1e6 }, { availabilityTarget: 0.9 }])
     expect(viewsOf({ ...design, requirements })).toMatchObject({
@@ -133,7 +127,7 @@ describe("coverage", () => {
     const { report, banner, tiles, lead } = viewsOf(design);
     expect(report.verdict).toMatchObject({ passed: true, coverage: { reached: 1, total: 6, isPartial: true } });
     expect(lead.detail).toMatch(/^The analysis covers 1 of 6\scomponents: no traffic reaches/);
-    expect(banner).toMatchObject({ label: "No verdict", text: lead.detail });
+    expect(banner).toMatchObject({ label: "No verdict", text: `${lead.title} ${lead.detail}` });
     expect(shortVerdict(design, report)?.text).toBe(tiles.throughput.detail);
     expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
-import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { pickIncident } from "#src/features/interview/model/on-call/pick-incident.ts";
 import {
@@ -257,7 +257,7 @@ describe("an unbounded loop", () => {
     });
     const light = reportOf(crawler(), { load: 0.1 }).report;
     expect(light.verdict).toMatchObject({ passed: false, overloaded: false, unboundedLoopEdge: "crawler-frontier" });
-    expect(formatHeadline(designOf(crawler()), light, "at peak load")).toMatch(/^Unbounded loop.*crawler → frontier/);
+    expect(formatLead(designOf(crawler()), light)).toMatch(/^Calls loop forever.*crawler → frontier/);
   });
 
   it("is fixed in one edit if twelve services all call each other", () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
-import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import { client, type DesignText, designOf, reportOf } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 
@@ -62,7 +62,7 @@ describe("the disk and network limits", () => {
     expectNear(maxRate(text), 1500 / 0.75, 1e-3);
     expectNear(usedOf(text, "Disk IOPS"), 75);
     expectNear(usedOf(text, "CPU"), 100 / 4000);
-    expect(formatHeadline(designOf(text), reportOf(text).report, "at this load")).toContain("the disk IOPS of");
+    expect(formatLoadLimit(designOf(text), reportOf(text).report)).toContain("the disk IOPS of");
     const flooded = one("relational-database", { ...database, queueLimit: 100 }, {}, { ratePerSecond: 4000 });
     expectNear(simulated(flooded, 8).node("it").completedPerSecond, 2000, 0.04);
   });

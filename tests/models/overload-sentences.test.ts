@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readDesign, whatIf } from "#src/api/api.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatOutcome } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 const text = `design (3 zones)
@@ -15,7 +15,7 @@ drivers 400/s -> driver service -> postgres`;
 
 function outcomeAt(load: number, scale: boolean): string {
   const { design, report } = solveWithoutRisks(sketchFrom(text), { load, scale }, { pathsOf: [], isBrief: true });
-  return formatOutcome(design, report, "now");
+  return formatLead(design, report);
 }
 
 test("a backlog names the dependency that causes it", () => {
@@ -23,7 +23,7 @@ test("a backlog names the dependency that causes it", () => {
 });
 
 test("the verdict names an overload that fails requests before one that delays messages", () => {
-  expect(outcomeAt(2.5, false)).toMatch(/^Overloaded now: Ingest service is saturated/);
+  expect(outcomeAt(2.5, false)).toMatch(/^Ingest service is overloaded/);
 });
 
 test("a zone outage doesn't blame a cache that requests survive", () => {

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import {
   client,
   type DesignText,
@@ -103,17 +103,19 @@ describe("retries", () => {
       };
       const { report } = reportOf(text);
       const risk = report.risks.find(({ rule }) => rule === "structure.retry-storm");
-      return { risk, headline: formatHeadline(designOf(text), report, "at peak load"), report };
+      return { risk, headline: formatLead(designOf(text), report), report };
     };
     const soon = at(150);
     expect(soon.risk?.severity).toBe("critical");
     expect(soon.risk?.impact).toMatch(/collapses after about \d+\smin/);
-    expect(soon.headline).toMatch(/^Unstable at peak load: a collapses in a retry storm after about \d+\smin/);
+    expect(soon.headline).toMatch(
+      /^Retries make this design unstable\. a collapses in a retry storm after about \d+\smin/,
+    );
     expect(soon.report.loadLimit?.load).toBeLessThan(1);
     const rare = at(600);
     expect(rare.risk?.severity).toBe("medium");
     expect(rare.risk?.impact).toMatch(/years/);
-    expect(rare.headline).toMatch(/^No overload/);
+    expect(rare.headline).toMatch(/^Handles/);
   });
 
   it("aren't a critical risk if the capacity is only a default, even with an availability SLO", () => {

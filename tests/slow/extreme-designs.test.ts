@@ -10,7 +10,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
@@ -128,8 +128,8 @@ describe("past the work budget", () => {
     expect(report.verdict).toMatchObject({ passed: false, slos: [{ met: false, isNotEvaluated: true }] });
     expect(report.risks.map(({ rule }) => rule)).not.toContain("target.latency-missed");
     expect(report.warnings[0]).toContain("skipped latency percentiles; paths; the exact max throughput");
-    expect(formatHeadline(analysis.compiled.resolved.design, report, "at peak load")).toMatch(
-      /^SLO not evaluated at peak load: .* Max throughput: at most /,
+    expect(formatLead(analysis.compiled.resolved.design, report)).toMatch(
+      /^SLO not evaluated\. .*skipped .*the exact max throughput/,
     );
     expect(whatIf(analysis, catalog, { load: 1, report }).overBudget).toBeGreaterThan(0);
   });

@@ -31,6 +31,10 @@ describe("the lead sentence", () => {
     ],
     ["users 900/s -> api x2 (capacityPerSecond: 300)", "API is overloaded. It gets 900 req/s and handles about 600."],
     ["users 500/s -> api -> stripe", "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s."],
+    [
+      "users 1k/s -> api -> orders db: 50%",
+      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 in total.",
+    ],
     ["users -> api", "No traffic yet. Set a request rate to find the limits."],
   ])("answers %s", (text, expected) => {
     const { design, report } = solveText(text);

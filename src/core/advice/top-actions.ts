@@ -243,5 +243,3 @@ function isCloserToPassing(first: AnalysisReport, second: AnalysisReport): boole
   }
   return false;
 }
-
-export { formatActionCost } from "./lead-fix.ts";

@@ -8,10 +8,10 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
-import { verdictOf } from "../report/sections/verdict.ts";
 import { searchTemplates, templates } from "./templates.ts";
 
 test("every template has a unique ID, a title, a summary, and tags", () => {
@@ -169,7 +169,7 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
   test("meets every latency SLO at its printed max throughput", async () => {
     const design = await templateDesign(id);
     const printed = /Max throughput: [^(]*\(([\d.]+)× peak/.exec(
-      verdictOf({ design, report }).replaceAll(",", ""),
+      formatLoadLimit(design, report).replaceAll(",", ""),
     )?.[1];
     expect(report.verdict.collapse?.node).toBe(collapsesOnPurpose[id]);
     if (id in collapsesOnPurpose) return;

@@ -11,9 +11,12 @@ export const maxWordsInName = 5;
 /** Matches a text syntax arrow with a head. "--all" and "a - b" don't match. */
 export const arrow = /[-–—=~.]>|<-|[→⇢⇒⋯↔←]/;
 export const fence = /^\s*(?:```|~~~)\w*\s*$/;
-/** Matches the output of "Copy description": a name and a verdict, then lines such as "API: service → Orders". */
+/**
+ * Matches the output of "Copy description" in any release: a name and a verdict, then lines such as
+ * "API: service → Orders".
+ */
 export const designDescription =
-  /^\s{0,99}[^\n]{0,300}?\. [^\n]{0,300}?(?:peak load \(|No request rate is set|No reliable result|Only loads were)[^\n]{0,3000}\n[^\n>→#]{1,300}: \p{L}/u;
+  /^\s{0,99}[^\n]{0,300}?\. [^\n]{0,300}?(?:Handles \d|no headroom|is overloaded\.|rejects? requests\.|Requests fail\.|SLOs?(?: not evaluated)?\.|loop forever|design unstable|Traffic misses|No traffic yet|peak load \(|No request rate is set|No reliable result|Only loads were)[^\n]{0,3000}\n[^\n>→#]{1,300}: \p{L}/u;
 
 /**
  * Parses pasted text as text syntax if at least half its lines have an arrow, or if each line names a component.

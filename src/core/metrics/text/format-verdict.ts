@@ -125,18 +125,19 @@ function findOverloadedNode(
 /** Returns the overloaded component to name first. Failed requests matter more than delayed messages. */
 export function mainOverloadOf(design: Design, report: HeadlineReport, prefersSet = true): NodeHeadline | undefined {
   const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
-  const failsRequests = report.journeys.some(({ saturated }) => saturated);
+  const failsRequests =
+    report.verdict.failing !== undefined || report.journeys.some((each) => each.saturated || isStalled(each));
   const overload = findOverloadedNode(design, report, (id) => !failsRequests || !background.has(id), prefersSet);
   return itemById(report.nodes, overload?.node);
 }
 
 /** Whether the design is overloaded only at components whose capacity is a default or a guess. */
-export function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
+function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
   return report.verdict.overloaded && findOverloadedNode(design, report)?.isAssumed === true;
 }
 
 /** Whether the component that's about to collapse has a capacity that is only a default or a guess. */
-export function isCollapseAssumed(design: Design, report: HeadlineReport): boolean {
+function isCollapseAssumed(design: Design, report: HeadlineReport): boolean {
   const { collapse } = report.verdict;
   return collapse !== undefined && hasAssumedLimit(design, report, collapse.node);
 }
@@ -301,7 +302,7 @@ export function upperBoundPrefix(report: HeadlineReport): string {
 }
 
 /** Example: "Max throughput: 70,000 req/s (1.8× peak), set by the latency SLO of Checkout." */
-export function formatLoadLimit(design: Design, report: HeadlineReport, omitsCause = false): string {
+export function formatLoadLimit(design: Design, report: HeadlineReport): string {
   const [{ loadLimit }, maxLoad, checked] = [limitsOf(report), maxLoadOf(report), unlimitedUpTo(report)];
   if (isLimitPending(report)) return "Computing max throughput.";
   if (failsBelowLimit(report)) return `No max throughput: ${formatFailure(design, report)}.`;
@@ -311,7 +312,7 @@ export function formatLoadLimit(design: Design, report: HeadlineReport, omitsCau
     return "Max throughput is unlimited: no journey reaches a component with limited capacity.";
   const cause = formatLimitCause(design, report, loadLimit);
   if (maxLoad === 0) return `No load meets ${cause}.`;
-  return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${isUnscaled(report) ? " without scaling" : ""}${omitsCause ? "" : `, set by ${cause}`}.`;
+  return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${isUnscaled(report) ? " without scaling" : ""}, set by ${cause}.`;
 }
 
 /** Whether max throughput is that of today's counts, although auto-sizing could raise it. */
@@ -325,45 +326,4 @@ export function describeLimitWithoutScaling(design: Design, report: HeadlineRepo
   const [{ loadLimit }, maxLoad] = [report, maxLoadOf(report, report)];
   if (loadLimit === null || maxLoad === null || !isRaisedByScaling(report)) return "";
   return `Without scaling: ${formatRateAtLoad(report, maxLoad)}, set by ${formatLimitCause(design, report, loadLimit)}.`;
-}
-
-/** Returns the verdict and its cause, with any warnings. `atLoad` describes the report's load: "at peak load". */
-export function formatOutcome(design: Design, report: HeadlineReport, atLoad: string): string {
-  const { verdict } = report;
-  const coverage = describePartialCoverage(design, verdict);
-  // An idle component looks healthy, so a pass would say little about this design.
-  const result = verdict.passed && coverage !== null ? null : formatResult(design, report, atLoad);
-  const throttling = verdict.overloaded ? null : describeThrottling(design, report);
-  return [result, coverage, throttling, describeUnprocessed(design, report)]
-    .filter((sentence) => sentence !== null)
-    .join(" ");
-}
-
-function formatResult(design: Design, report: HeadlineReport, atLoad: string): string {
-  const failure = formatFailure(design, report);
-  if (failure !== null) return `${formatVerdict(design, report)} ${atLoad}: ${failure}.`;
-  if (report.verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}.`;
-  // Don't call a design stable above a rate limit or quota. Its queues don't grow, but it rejects requests.
-  const ratio = (report.loadLimit?.load ?? Number.POSITIVE_INFINITY) / report.load;
-  const state = ratio < 1 ? `${ratio > 0.995 ? "At" : "Above"} max throughput` : "No overload";
-  return `${state} ${atLoad}, with no SLO or budget to check.`;
-}
-
-/** Returns `formatOutcome` followed by max throughput. */
-export function formatHeadline(design: Design, report: HeadlineReport, atLoad: string): string {
-  const [{ verdict }, { loadLimit }] = [report, limitsOf(report)];
-  if (verdict.coverage.reached === 0 || failsBelowLimit(report)) return formatOutcome(design, report, atLoad);
-  const isCauseNamed = loadLimit?.cause === "retry-storm" && loadLimit.node === verdict.collapse?.node;
-  const limit = isWorstSloUnreachable(report)
-    ? `No load meets ${verdict.failing?.timeout ? "the SLO" : "it"}.`
-    : formatLoadLimit(design, report, isCauseNamed);
-  return `${formatOutcome(design, report, atLoad)} ${limit}`;
-}
-
-/** Whether the worst latency SLO is missed at every load. The headline then already names the limiting journey. */
-function isWorstSloUnreachable({ verdict, loadLimit }: HeadlineReport): boolean {
-  const [worst] = missedSlos(verdict);
-  if (verdict.overloaded || verdict.collapse || verdict.unboundedLoopEdge !== undefined || worst?.type !== "latency")
-    return false;
-  return loadLimit?.load === 0 && loadLimit.cause === "latency" && loadLimit.journey === worst.journey;
 }

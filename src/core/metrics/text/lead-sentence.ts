@@ -145,6 +145,7 @@ export function describeNodeLoad(row: NodeLoad, minDigits?: HeadlineReport["limi
   if (blockedBy !== undefined || !(capacity > 0 && Number.isFinite(capacity))) return null;
   const digits = digitsOfLimit(capacity, { digits: minDigits, loads: [demandPerSecond] });
   const demand = formatRateOf(demandPerSecond);
+  if (Math.abs(demandUtilization - 1) < 0.005) return `It gets ${demand}, which takes all of its capacity.`;
   const verb = demandUtilization < 1 ? "can handle" : "handles";
   return `It gets ${demand} and ${verb} about ${withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }))}.`;
 }
@@ -179,5 +180,8 @@ function describeFirstLimit(design: Design, report: HeadlineReport, rate: string
       ? nodeName(design, ownerId(loadLimit.node))
       : capitalize(formatLimitCause(design, report, loadLimit));
   const limit = withoutUnitOf(rate, formatMaxThroughput(report));
-  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? `${limit} or less` : `about ${limit}`}.`;
+  // If the component gets only part of the load, the limit mustn't read as its own capacity.
+  const demand = findById(report.nodes, loadLimit.node)?.demandPerSecond;
+  const scope = demand === undefined || formatRateOf(demand) === rate ? "" : " in total";
+  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? `${limit} or less` : `about ${limit}`}${scope}.`;
 }

@@ -4,7 +4,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { topFindings } from "../rank-findings.ts";
@@ -68,7 +68,7 @@ describe("overload severity", () => {
       missing: [{ of: "a", setting: "capacityPerSecond" }],
     });
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
-    expect(formatHeadline(design, report, "now")).toMatch(/^May be overloaded now: a is saturated at its assumed/);
+    expect(formatLead(design, report)).toMatch(/^a is overloaded\..* Its capacity is an assumption/);
   });
 
   it.each([
@@ -77,7 +77,7 @@ describe("overload severity", () => {
   ])("is critical for %s", (_, node) => {
     const design = chain(500, [node]);
     expect(riskOf(design, saturated)?.severity).toBe("critical");
-    expect(formatHeadline(design, analyze(design), "now")).toMatch(/^Overloaded now: a is saturated\./);
+    expect(formatLead(design, analyze(design))).toMatch(/^a is overloaded\.(?!.*assumption)/);
   });
 
   it("isn't critical if the capacity comes from a product name, or if only an SLO is set", () => {

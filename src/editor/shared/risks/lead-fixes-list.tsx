@@ -23,6 +23,9 @@ export function FixList({ nodeId }: FixListProps) {
   const failure = useSession((state) => state[subject.type].failure);
   // The placeholder keeps the height of the last list, so that the content below stays still while the user edits.
   const height = useRef<number>(undefined);
+  const wasEmpty = useRef(false);
+  if (fixes !== undefined) wasEmpty.current = fixes.length === 0;
+  if (wasEmpty.current) return null;
   if (fixes === undefined) {
     return (
       <p className={styles["pending"]} style={{ minHeight: height.current }} aria-busy={failure === null}>
@@ -33,7 +36,7 @@ export function FixList({ nodeId }: FixListProps) {
   const measure = (list: HTMLElement | null): void => {
     if (list?.offsetHeight) height.current = list.offsetHeight;
   };
-  return fixes.length === 0 ? null : (
+  return (
     <ul ref={measure} className={styles["list"]} aria-label="Fixes">
       {fixes.map((fix, index) => (
         <FixCard key={fix.title} fix={fix} isFirst={index === 0} />

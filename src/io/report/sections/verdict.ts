@@ -1,26 +1,17 @@
-import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
-import { describeUnsolved } from "#src/core/metrics/text/describe-unsolved.ts";
-import {
-  formatHeadline,
-  formatSloValues,
-  sloMetric,
-  sloUsage,
-  verdictStatus,
-} from "#src/core/metrics/text/format-verdict.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatSloValues, sloMetric, sloUsage, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isSinglePoint } from "#src/core/risks/listed-risks.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { digitsAgainst } from "#src/core/util/precision.ts";
 import type { Block } from "../document.ts";
@@ -76,35 +67,9 @@ function formatErrorBudget(slo: SloResult): string {
   return `${percent} (${formatDurationMs(usedMs, { digits })} of ${formatDurationMs(allowedMs, { digits })} per year)`;
 }
 
-/**
- * Formats the incoming traffic: req/s for journeys with a fixed arrival rate, and a user count for journeys with a
- * fixed number of users.
- */
-function formatTraffic({ journeys }: AnalysisReport): string {
-  const open = journeys.filter(({ closed }) => closed === null);
-  const rate = sumBy(open, ({ offeredPerSecond }) => offeredPerSecond);
-  const users = sumBy(journeys, ({ closed }) => closed?.users ?? 0);
-  const phrases = [
-    ...(rate > 0 ? [formatRateOf(rate)] : []),
-    ...(users > 0 ? [`${formatNumber(users)} ${users === 1 ? "user" : "users"}`] : []),
-  ];
-  return phrases.join(" and ");
-}
-
-/** Examples: "at peak load (38,200 req/s)", "at 3× peak load (115,000 req/s)". */
-function formatLoad(report: AnalysisReport): string {
-  return `at ${report.load === 1 ? "" : `${formatMultiple(report.load)} `}peak load (${formatTraffic(report)})`;
-}
-
-/** Returns the report's conclusion on whether the design handles its load, with max throughput and the bottleneck. */
-export function verdictOf(context: Pick<ReportContext, "design" | "report">): string {
-  const { design, report } = context;
-  if (formatTraffic(report) === "") return "No request rate is set, so load can't be analyzed.";
-  const unsolved = describeUnsolved(design, report);
-  if (unsolved !== null) return `${unsolved.summary}. ${unsolved.cause}.`;
-  const bottleneck = report.verdict.overloaded ? "" : describeOtherBottleneck(context);
-  const omitted = report.omitted === undefined ? "" : ` ${formatOmissions(design, report.omitted)}`;
-  return `${formatHeadline(design, report, formatLoad(report))}${bottleneck}${omitted} ${describeGuessedRoutes(design, report)}`.trim();
+/** Returns the lead sentence, with a warning if it depends on guessed routes. */
+export function verdictOf({ design, report }: Pick<ReportContext, "design" | "report">): string {
+  return joinNonEmpty([formatLead(design, report), describeGuessedRoutes(design, report)], " ");
 }
 
 /** Builds the banner that says whether the design passes, and what fails first as its load grows. */
@@ -112,7 +77,7 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report" |
   const { design, report, likely = null } = context;
   const { title, detail, caveat } = leadSentence(design, report);
   const text = `${title} ${detail}`;
-  if (formatTraffic(report) === "" || report.isUnsolved === true)
+  if (peakRateOf(report) === 0 || report.isUnsolved === true)
     return { type: "verdict", tone: "info", label: "No verdict", text, detail: caveat ?? "" };
   const tone = verdictStatus(design, report);
   const atRisk = tone === "met" ? report.verdict.slos.filter((slo) => sloOutlook(slo, likely) === "at risk").length : 0;
@@ -147,11 +112,4 @@ function singlePointWarning({
       detail: `${formatNameList(names, 10)}.${others}`,
     },
   };
-}
-
-/** Names the first component to saturate, unless it's the cause of max throughput. */
-function describeOtherBottleneck({ design, report }: Pick<ReportContext, "design" | "report">): string {
-  const { loadLimit, breakingLoads } = limitsOf(report);
-  const first = breakingLoads[0]?.node;
-  return first === undefined || first === loadLimit?.node ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
 }

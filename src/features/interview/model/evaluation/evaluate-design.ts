@@ -1,7 +1,8 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
+import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
 import { type AnalyzedDesign, readingOf } from "./analyzed-design.ts";
@@ -63,9 +64,7 @@ export function evaluationHeadline(analyzed: AnalyzedDesign | null): string {
   if (analyzed === null) return "The design can't be analyzed in its current state.";
   const unconnected = findUnconnectedJourney(analyzed);
   if (unconnected !== null) return `${unconnected}.`;
-  return analyzed.sketch === null
-    ? formatHeadline(analyzed.design, analyzed.report, "at peak load")
-    : sketchHeadline(analyzed);
+  return analyzed.sketch === null ? formatLead(analyzed.design, analyzed.report) : sketchHeadline(analyzed);
 }
 
 /** Max throughput says nothing about a design that was sized to its load, and background work delays no request. */

@@ -1,0 +1,106 @@
+import type { Locator, Page } from "@playwright/test";
+import { expectAccessible } from "./support/accessibility.ts";
+import { answer } from "./support/analysis-pane.ts";
+import { addComponent, boxOf, connections, coveredComponents, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode, loadSlider, numberIn, runCommand, utilization } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1440, height: 900 } });
+
+const database = "Relational database";
+const loadField = (page: Page) => page.getByRole("textbox", { name: "Load", exact: true });
+
+interface Input {
+  raiseLoad(): Promise<void>;
+  activate(button: Locator): Promise<void>;
+  undo(): Promise<void>;
+}
+
+async function applyEachFix(page: Page, input: Input) {
+  const fixes = page.getByRole("list", { name: "Fixes" }).getByRole("listitem");
+  for (const index of [0, 1, 2]) {
+    await expect(answer(page)).toContainText(/Handles 1,000\sreq\/s\.\s*Relational database is the first limit/);
+    await input.raiseLoad();
+    await expect(answer(page)).toContainText(`${database} is overloaded.`);
+    await expect(fixes).toHaveCount(3);
+    const load = await loadField(page).inputValue();
+    const promised = await numberIn(fixes.nth(index).getByText(/% utilization, \+\$/));
+    await input.activate(fixes.nth(index).getByRole("button", { name: /^Apply/ }));
+    await expect(answer(page)).toContainText(`Handles ${load}`);
+    await expect.poll(() => utilization(page, database)).toBe(promised);
+    await expect(fixes).toHaveCount(0);
+    await expect(page.getByRole("button", { name: "Keep load" })).toBeHidden();
+    await expect.poll(() => coveredComponents(page)).toEqual([]);
+    await input.undo();
+  }
+}
+
+test("by mouse, a user overloads a new database and applies each fix with one click", async ({ page }) => {
+  await openEmptyDesign(page);
+  const dragTo = async (source: Locator, x: number, y = 400) => {
+    await source.hover();
+    await page.mouse.down();
+    await page.mouse.move(x, y, { steps: 6 });
+    await page.mouse.up();
+  };
+  const names = ["Client", "Service", database];
+  for (const [index, name] of names.entries()) {
+    await dragTo(page.getByLabel("Component palette").getByRole("button", { name, exact: true }), 250 + 300 * index);
+    await expect(page.getByRole("textbox", { name: `Name of ${name}` })).toBeFocused();
+  }
+  for (const [index, caller] of names.slice(0, 2).entries()) {
+    await componentNode(page, caller).hover();
+    await dragTo(componentNode(page, caller).locator('[data-side="right"]'), 550 + 300 * index);
+    await expect(connections(page)).toHaveCount(index + 1);
+  }
+  await componentNode(page, "Client").click();
+  await page.getByRole("textbox", { name: "Requests per second" }).click();
+  await page.keyboard.type("1k\n");
+  await applyEachFix(page, {
+    async raiseLoad() {
+      const { x, y, width, height } = await boxOf(loadSlider(page));
+      await loadSlider(page).hover();
+      await page.mouse.down();
+      const rate = async () => Number((await loadField(page).inputValue()).replaceAll(",", ""));
+      for (let offset = 0; (await rate()) < 8000; offset += 8)
+        await page.mouse.move(x + width / 2 + offset, y + height / 2);
+      await page.mouse.up();
+    },
+    activate: (button) => button.click(),
+    undo: () => page.getByRole("banner").getByRole("button", { name: /^Undo/ }).click(),
+  });
+});
+
+test("by keyboard, a user overloads a new database and applies each fix", async ({ page }) => {
+  await openEmptyDesign(page);
+  for (const name of ["Client", "Service", database]) await addComponent(page, name);
+  await expect(connections(page)).toHaveCount(2);
+  await runCommand(page, "Set request rate");
+  await expect(page.getByRole("textbox", { name: "Requests per second" }).first()).toBeFocused();
+  await page.keyboard.type("1k\n");
+  const tabTo = async (target: Locator, key: string) => {
+    for (let stop = 0; stop < 30 && !(await target.evaluate((element) => element.matches(":focus"))); stop++) {
+      await page.keyboard.press(key);
+      // The canvas moves focus in the next frame.
+      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+    }
+    await expect(target).toBeFocused();
+  };
+  const raiseLoad = async () => {
+    await tabTo(loadSlider(page), "F6");
+    await tabTo(loadField(page), "Shift+Tab");
+    await page.keyboard.type("12,000\n");
+  };
+  await applyEachFix(page, {
+    raiseLoad,
+    async activate(button) {
+      await tabTo(button, "Tab");
+      await page.keyboard.press("Enter");
+      await expect(page.getByRole("tabpanel", { name: "Overview" })).toBeFocused();
+    },
+    undo: () => page.keyboard.press("Control+z"),
+  });
+  await raiseLoad();
+  await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
+  await expectAccessible(page, "an overload with its fixes");
+});
