@@ -16,11 +16,7 @@ describe("answers", () => {
       "How many requests from Users are writes?",
     ],
     ["share", "users reads 1000/s -> api -> postgres, elasticsearch", "How often does API call Elasticsearch?"],
-    [
-      "share",
-      "users reads 3000/s -> api -> redis, postgres",
-      "Does a hit in Redis save the call from API to PostgreSQL?",
-    ],
+    ["share", "users reads 3000/s -> api -> redis, postgres", "When does API call PostgreSQL?"],
     ["hit-ratio", "users reads 3000/s -> cloudfront -> s3", "What is the hit ratio of CloudFront?"],
     [
       "batch",

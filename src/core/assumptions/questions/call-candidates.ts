@@ -1,12 +1,13 @@
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import { edgeUsesOf, isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { capitalize, formatCount } from "#src/core/util/format.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
 import { connectionGuess } from "../connection-guess.ts";
@@ -82,7 +83,7 @@ function callOption(design: Design, { source, target }: DesignEdge, call: Omit<A
     (condition !== "always" || share === 1) && conditionLabels[condition],
   ];
   return {
-    label: batch === undefined ? capitalize(joinNonEmpty(label, ", ")) : formatCount(batch),
+    label: batch === undefined ? capitalize(joinNonEmpty(label, ", ")) : formatQuantity(batch, "record"),
     statement: { type: "calls", node: source, calls: [{ target, ...call }] },
   };
 }
@@ -127,12 +128,12 @@ function shareCandidate(
       impact: maxOf([requests, requests / 100], (rate) => estimator.ofRates([[edge.id, rate]])),
     };
   };
+  const cacheQuestion = `When does ${caller} call ${callee}?`;
   const isNarrowed = calls !== 1 || condition !== "always";
   // A write that reads a cache can also fetch the misses, instead of storing its data.
-  const lookup = siblings.find((each) => each.edge.guessed?.["operation"] === "lookup" && each.cache !== null);
-  if (lookup !== undefined && primary.kind.role === "store" && call.operation === null && batch === 1) {
-    const question = `Does a hit in ${nodeName(design, lookup.edge.target)} save the call from ${caller} to ${callee}?`;
-    return ask(question, 0.8, [{ condition: "always" }, { condition: "miss", operation: "read" }]);
+  const hasLookup = siblings.some((each) => each.edge.guessed?.["operation"] === "lookup" && each.cache !== null);
+  if (hasLookup && primary.kind.role === "store" && call.operation === null && batch === 1) {
+    return ask(cacheQuestion, 0.8, [{ condition: "always" }, { condition: "miss", operation: "read" }]);
   }
   const isConsumer = source.kind.role === "broker" || ["worker", "stream-processor"].includes(source.kind.id);
   if (batch > 1 || (isConsumer && primary.kind.role === "store" && !isNarrowed)) {
@@ -144,9 +145,8 @@ function shareCandidate(
   const once = calls === 1 ? {} : { share: 1 };
   const always = { condition: "always", ...once };
   if (cache !== edge.source) {
-    const question = `Does a hit in ${nodeName(design, cache)} save the call from ${caller} to ${callee}?`;
     const isShared = siblings.filter((other) => other.condition === "miss").length > 1;
-    return ask(question, isShared ? 0.6 : 0.3, [assumed, always, { share: 0.1 }]);
+    return ask(cacheQuestion, isShared ? 0.6 : 0.3, [assumed, always, { share: 0.1 }]);
   }
   const operations = new Set(edgeUsesOf(design, edge).map(({ journey }) => journey.operation ?? "read"));
   const answers = [

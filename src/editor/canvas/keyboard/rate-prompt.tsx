@@ -1,13 +1,14 @@
 import { NodeToolbar, Position } from "@xyflow/react";
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { journeyHasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic, journeyHasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
-import { promptForRateSlice } from "#src/editor/shared/journeys/journey-actions.ts";
+import { promptForRateSlice, requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { promptForRate } from "../insert/prompt-for-rate.ts";
@@ -41,6 +42,20 @@ export function RatePrompt() {
     promptForRateSlice,
     useCallback(() => promptForRate(tools), [tools]),
   );
+  const actions = useMemo(
+    (): readonly Action[] => [
+      {
+        id: "set-request-rate",
+        name: "Set request rate",
+        group: "edit",
+        keywords: ["add traffic", "rps", "qps"],
+        disabledReason: ({ design }) => (hasTraffic(design) ? "The design has a rate. Change it in Load." : null),
+        run: () => requestTraffic(tools.session),
+      },
+    ],
+    [tools],
+  );
+  useRegisteredActions(actions);
   const source = useSession(findSelectedIdleClient);
   const isReadOnly = useIsReadOnly();
   const isBusy = useCanvas((state) => state.renaming !== null || state.connection !== null);
