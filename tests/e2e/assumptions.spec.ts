@@ -1,5 +1,5 @@
 import { openSection, openTab, paneSection } from "./support/analysis-pane.ts";
-import { componentNode, dropFile, numberIn } from "./support/editor.ts";
+import { componentNode, dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** The cache absorbs all but 80 of 400 req/s, and the database can serve 100 req/s. */
@@ -25,12 +25,7 @@ test("a default value shows its range and can be set in place", async ({ page })
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);
-  const reviewAll = page.getByRole("button", { name: /^Review all \d+$/ });
-  await expect(reviewAll).toBeVisible({ timeout: 30_000 });
-  const count = await numberIn(reviewAll);
-  await expect(paneSection(page, "Assumptions").getByRole("listitem")).toHaveCount(Math.min(3, count));
-  await reviewAll.click();
-  await expect(page.getByRole("heading", { name: `${count} assumptions affect these results` })).toBeVisible();
+  await page.getByRole("button", { name: "All assumptions" }).click({ timeout: 30_000 });
 
   await test.step("set the hit ratio", async () => {
     const field = page.getByRole("textbox", { name: /^Redis hit rat/ });

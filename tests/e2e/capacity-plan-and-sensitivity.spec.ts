@@ -1,5 +1,5 @@
 import { expectAccessible } from "./support/accessibility.ts";
-import { inspectorPane, openSection, paneSection } from "./support/analysis-pane.ts";
+import { answer, inspectorPane, metricTile, openJourney, openSection } from "./support/analysis-pane.ts";
 import { componentNode, loadSlider, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { openQuestion, whatIfPanel } from "./support/what-if.ts";
@@ -47,7 +47,7 @@ test("the load slider previews the scaling plan, which applies in one undo step"
   await page.goto("/");
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users 100/s -> app -> postgres");
   await page.keyboard.press("Enter");
-  await expect(paneSection(page, "Bottlenecks")).toBeVisible({ timeout: 30_000 });
+  await expect(answer(page)).toContainText("Handles", { timeout: 30_000 });
   const plan = await openQuestion(page, "Traffic grows");
   await plan.getByRole("textbox", { name: "Target load" }).fill("1000");
   await expect(plan.getByRole("status")).toHaveText(/^Reaches 1,000× peak load/, { timeout: 60_000 });
@@ -59,7 +59,7 @@ test("the load slider previews the scaling plan, which applies in one undo step"
   await test.step("the preview grows the diagram and explains the step", async () => {
     await loadSlider(page).press("End");
     await expect(preview).toContainText(/Step (\d+) of \1:/);
-    await expect(loadSlider(page)).toHaveAttribute("aria-valuetext", /^1000 times peak load, .*Step \d+ of/);
+    await expect(loadSlider(page)).toHaveAttribute("aria-valuetext", /^100,000 requests per second, .*Step \d+ of/);
     await expect.poll(() => cards.count()).toBeGreaterThan(3);
     await expect(current).toContainText("Trade-off");
     await expect.poll(() => utilization(page, "App")).toBeLessThanOrEqual(70);
@@ -123,7 +123,7 @@ test("a range is listed as an uncertain input, which links to its field", {
   await expect(low).toBeFocused();
   await editor.getByRole("button", { name: "Remove range" }).click();
   await page.keyboard.press("Escape");
-  await page.getByRole("tab", { name: "Assumptions" }).focus();
+  await page.getByRole("button", { name: "Back", exact: true }).focus();
   await expect(row).toHaveCount(0);
   await page.getByRole("button", { name: /^Undo: Set range of/ }).click();
   await expect(row).toBeVisible({ timeout: 30_000 });
@@ -133,7 +133,7 @@ test("latency is traced to the components and settings that cause it", { tag: "@
   await openTemplate(page);
 
   await test.step("a metric explains its likely range", async () => {
-    const p99 = page.getByRole("button", { name: /explain p99 latency of Follow a link/i });
+    const p99 = metricTile(page, "p99 latency");
     await p99.click();
     const explanation = page.getByRole("region", { name: /^Explanation: Follow a link/ });
     await expect(explanation).toContainText(/likely [\d.]+ to .*10th to 90th percentile/i, { timeout: 30_000 });
@@ -141,8 +141,8 @@ test("latency is traced to the components and settings that cause it", { tag: "@
 
   await test.step("an unreachable SLO names the components responsible", async () => {
     await page.keyboard.press("Escape");
-    const journeys = await openSection(page, "Journeys");
-    const limit = journeys.getByRole("textbox", { name: /SLO of Follow a link/ });
+    const journey = await openJourney(page, "Follow a link");
+    const limit = journey.getByRole("textbox", { name: /SLO of Follow a link/ });
     await limit.fill("25");
     await limit.press("Enter");
     await openSection(page, "Utilization by component");

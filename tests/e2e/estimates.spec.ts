@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { openSection } from "./support/analysis-pane.ts";
+import { openJourney, openSection } from "./support/analysis-pane.ts";
 import { addComponent } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -67,7 +67,7 @@ test("the selection guide ranks options with sources, and applies one in one und
 
 test("requirements set the traffic until the user enters a rate", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("button", { name: "New design" }).click();
+  await page.getByRole("button", { name: "Blank canvas" }).click();
   await openSection(page, "Capacity estimate");
   const fill = async (name: string, value: string) => {
     const field = page.getByRole("textbox", { name, exact: true });
@@ -88,6 +88,7 @@ test("requirements set the traffic until the user enters a rate", { tag: "@prove
   await expect(componentNode(page, "Service")).toHaveAccessibleName(/347 per second/);
 
   await openSection(page, "Journeys");
+  await openJourney(page, "Reads");
   await fill("Rate of Reads", "500");
   await openSection(page, "Capacity estimate");
   await expect(traffic.getByText("set manually")).toBeVisible();

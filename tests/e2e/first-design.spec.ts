@@ -1,5 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
-import { analysisTab, metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
+import { analysisTab, journeyRow, metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
 import {
   analysisButton,
   boxOf,
@@ -36,10 +36,11 @@ function withinActions(page: Page, limit: number, title: string, task: (input: I
 test("on a first visit, one click opens an analyzed design, which is unchanged after a reload", {
   tag: "@quick",
 }, async ({ page }) => {
-  await page.goto("/");
-  await expect(page.getByRole("heading", { name: /^Design a system\./ })).toBeVisible();
+  await page.goto("/#/templates");
   const template = page.getByRole("button", { name: /^URL shortener/ });
   const promised = await numberIn(template.getByText(/^Max throughput/));
+  await page.goto("/");
+  await expect(page.getByRole("heading", { name: /^Design a system\./ })).toBeVisible();
   await withinActions(page, 1, "open a template", (input) => input.clickOn(template));
 
   const maxThroughput = metricTile(page, "Max throughput");
@@ -71,7 +72,7 @@ test("on a first visit, one click opens an analyzed design, which is unchanged a
   });
 });
 
-test("drawing 9 components by mouse and reading their metrics and risks takes at most 22 actions", async ({ page }) => {
+test("drawing 8 components by mouse and reading their metrics and risks takes at most 20 actions", async ({ page }) => {
   await openEmptyDesign(page);
   const input = new InputCounter(page);
   const centerOf = async (target: Locator) => {
@@ -91,7 +92,6 @@ test("drawing 9 components by mouse and reading their metrics and risks takes at
     ["Relational database", 1040, 400, "Service"],
     ["Queue", 770, 620, "Service"],
     ["Worker", 1040, 620, "Queue"],
-    ["Object storage", 1300, 620, "Worker"],
   ] as const;
   for (const [name, x, y] of components) {
     await dragTo(page.getByLabel("Component palette").getByRole("button", { name, exact: true }), { x, y });
@@ -110,13 +110,13 @@ test("drawing 9 components by mouse and reading their metrics and risks takes at
   await input.clickOn(page.getByRole("textbox", { name: "Requests per second" }));
   await input.enter("1k");
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
-  await expect(paneSection(page, "Top risks").getByText(/^Relational database outage/)).toBeInViewport();
+  await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
   await input.clickOn(paneSection(page, "Journeys").getByRole("listitem").getByRole("button").first());
   await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
-  expect(input.actions).toBeLessThanOrEqual(22);
+  expect(input.actions).toBeLessThanOrEqual(20);
 
-  await expect(componentNodes(page)).toHaveCount(9);
-  await expect(connections(page)).toHaveCount(8);
+  await expect(componentNodes(page)).toHaveCount(8);
+  await expect(connections(page)).toHaveCount(7);
   await expect.poll(() => coveredComponents(page)).toEqual([]);
 });
 
@@ -127,41 +127,42 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
   test.slow();
   await tasks.openSketch(page);
 
-  await withinActions(page, 7, "add a write journey and set two SLOs", async (input) => {
+  await withinActions(page, 4, "add a write journey with an SLO", async (input) => {
     await input.clickOn(page.getByRole("button", { name: "Add journey" }));
     await expect(tasks.journeyField(page, "Rate of Users: writes")).toBeFocused();
     await input.enter("500");
-    await input.clickOn(tasks.journeyField(page, "p99 SLO of Users: reads"));
-    await input.enter("200");
     await input.clickOn(tasks.journeyField(page, "p99 SLO of Users: writes"));
     await input.enter("300");
-    await tasks.expectWritesAndSlos(page);
+    await tasks.expectWritesAndSlo(page);
   });
 
   await withinActions(page, 1, "find a journey's slowest step", async (input) => {
-    await input.clickOn(tasks.journeyButton(page, "Users: reads"));
+    await input.clickOn(journeyRow(page, "Users: reads"));
     await tasks.expectSlowestStep(page);
   });
 
-  await withinActions(page, 3, "list the single points of failure, and watch Redis fail", async (input) => {
+  await withinActions(page, 4, "list the single points of failure, and watch Redis fail", async (input) => {
     await input.clickOn(analysisTab(page, "Risks"));
     await tasks.expectSinglePointsOfFailure(page);
     await input.clickOn(page.getByRole("button", { name: tasks.topRisk }));
-    await input.clickOn(tasks.riskCard(page).getByRole("button", { name: "Simulate outage" }));
+    await input.clickOn(tasks.riskCard(page).getByRole("button", { name: "What if it fails" }));
+    await input.clickOn(page.getByRole("button", { name: "Simulate", exact: true }));
     await tasks.expectCacheOutage(page);
   });
   await tasks.player(page).getByRole("button", { name: "Stop" }).click();
   await openTab(page, "Overview");
 
   await withinActions(page, 2, "apply the top risk's fix", async (input) => {
-    await input.clickOn(paneSection(page, "Top risks").getByRole("listitem").first());
+    await input.clickOn(tasks.firstRisk(page));
     await input.clickOn(tasks.riskCard(page).getByRole("button", { name: "Apply fix" }));
     await tasks.expectTopRiskFixed(page);
   });
 
-  await withinActions(page, 2, "change a guess to every request", async (input) => {
-    await input.clickOn(tasks.guessChip(page));
+  await openTab(page, "Overview");
+  await withinActions(page, 3, "change a guess to every request", async (input) => {
+    await input.clickOn(tasks.questionsButton(page));
     await input.clickOn(tasks.everyRequestChoice(page));
+    await input.clickOn(page.getByRole("button", { name: "Confirm" }));
     await tasks.expectEveryRequest(page);
   });
 

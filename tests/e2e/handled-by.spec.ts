@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expectNoViolations } from "./support/accessibility.ts";
-import { inspectorPane, paneSection } from "./support/analysis-pane.ts";
+import { inspectorPane, journeyRow, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { InputCounter } from "./support/input-counter.ts";
 import { quickAdd } from "./support/interview.ts";
@@ -18,16 +18,15 @@ const services = [
 ] as const;
 
 const connection = (page: Page, name: string) => page.getByRole("group", { name: new RegExp(`^${name}`) });
-const guessMarks = (page: Page) => paneSection(page, "Journeys").getByRole("img", { name: /guessed route/ });
+const guesses = (page: Page) => paneSection(page, "Handled by").getByRole("button", { name: /^Confirm the service/ });
 
 test.beforeEach(async ({ page }) => {
   await openHome(page);
   await dropFile(page, "food.plimsoll.json", food);
-  await expect(guessMarks(page)).toHaveCount(4, { timeout: 30_000 });
+  await expect(journeyRow(page, "Browse")).toBeVisible({ timeout: 30_000 });
 });
 
 async function expectRouted(page: Page): Promise<void> {
-  await expect(guessMarks(page)).toHaveCount(0);
   for (const [, service, rate] of services)
     await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));
   await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
@@ -37,7 +36,7 @@ test("four journeys get their services in at most 12 clicks", { tag: "@prove" },
   const input = new InputCounter(page);
   const section = paneSection(page, "Journeys");
   for (const [journey, label] of services) {
-    await input.clickOn(section.getByRole("button", { name: journey, exact: true }));
+    await input.clickOn(journeyRow(page, journey));
     await section.getByRole("combobox", { name: `${journey} is handled by` }).selectOption({ label });
     // One click opens the native list, and another picks the option.
     input.clicks += 2;
@@ -55,16 +54,17 @@ test("four journeys get their services in at most 12 clicks", { tag: "@prove" },
 });
 
 test("a new connection joins the selected journey, or offers to", { tag: "@prove" }, async ({ page }) => {
-  await page.getByRole("button", { name: "Choose services" }).click();
+  await openSection(page, "Handled by");
   for (const [journey, label] of services) await page.getByLabel(`${journey} is handled by`).selectOption({ label });
-  await page.keyboard.press("Escape");
+  await openTab(page, "Overview");
   const help = connection(page, "API gateway to Help");
   await quickAdd(page, "API gateway -> Help");
   await expect(help).toHaveAccessibleName(/not in any journey/);
   await page.getByRole("button", { name: "Add to 4 journeys" }).click();
   await expect(help).toHaveAccessibleName(/ 3,280\s/);
 
-  await paneSection(page, "Journeys").getByRole("button", { name: "Checkout", exact: true }).click();
+  await openTab(page, "Overview");
+  await journeyRow(page, "Checkout").click();
   await quickAdd(page, "API gateway -> Gifts");
   await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
   await page.getByRole("button", { name: /^Undo: / }).click();
@@ -83,12 +83,15 @@ test("four journeys get their services in at most 12 keyboard actions", async ({
   await act("type", "handled by");
   await expect(page.getByRole("option", { name: /^Choose services/, selected: true })).toBeVisible();
   await act("press", "Enter");
-  await expectNoViolations(page, "Handled by", "dialog[open]");
-  for (const [index, [journey, service]] of services.entries()) {
+  await expect(page.getByRole("heading", { name: "Handled by" })).toBeFocused();
+  await expect(guesses(page)).toHaveCount(4);
+  await expectNoViolations(page, "Handled by", "[data-region=pane]");
+  for (const [journey, service] of services) {
+    await act("press", "Tab");
     await expect(page.getByRole("combobox", { name: `${journey} is handled by` })).toBeFocused();
     await act("press", service.charAt(0));
-    await act("press", index < services.length - 1 ? "Tab" : "Escape");
   }
+  await expect(guesses(page)).toHaveCount(0);
   expect(actions).toBeLessThanOrEqual(12);
   await expectRouted(page);
 });

@@ -1,4 +1,4 @@
-import { componentNode, storedDesign } from "./support/editor.ts";
+import { componentNode, runCommand, storedDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const file = JSON.stringify({
@@ -29,9 +29,8 @@ test("a dropped file and its exported PNG open as new designs without replacing 
   await expect(page.getByText("Saved locally")).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
   await expect(page.getByLabel("Design name")).toHaveValue("From a file");
-  await page.getByRole("button", { name: "Export" }).click();
   const pendingDownload = page.waitForEvent("download");
-  await page.getByRole("menuitem", { name: "Export as PNG", exact: true }).click();
+  await runCommand(page, "Export as PNG");
   const image = await pendingDownload;
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { expectNoViolations } from "./support/accessibility.ts";
-import { paneSection } from "./support/analysis-pane.ts";
+import { answer } from "./support/analysis-pane.ts";
 import { componentNodes, drag, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { dumpStorage } from "./support/dump-storage.ts";
 import { componentNode, dropFile, openHome, runCommand, savedIndicator, storedDesigns } from "./support/editor.ts";
@@ -64,12 +64,7 @@ test.describe("on a first visit", () => {
     await page.keyboard.type("1000");
     await expect(preview(page)).toContainText("Traffic reaches 8 of 8 components");
     await preview(page).getByRole("button", { name: "Import 9 components" }).click();
-    await expect(paneSection(page, "Bottlenecks").getByRole("listitem").first()).toContainText(/\d%/);
-    await expect(
-      componentNodes(page)
-        .getByText(/^(Bottleneck|Overloaded)$/)
-        .first(),
-    ).toBeInViewport();
+    await expect(answer(page)).toContainText(/is (the first limit|overloaded)/);
     expect((await onlyDesign(page)).journeys).toMatchObject([{ ratePerSecond: 900 }, { ratePerSecond: 100 }]);
     await expectNoSecrets(page);
   });

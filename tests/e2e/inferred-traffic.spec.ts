@@ -1,8 +1,8 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { openTab } from "./support/analysis-pane.ts";
+import { metricTile, openTab } from "./support/analysis-pane.ts";
 import { openEmptyDesign } from "./support/canvas.ts";
-import { componentNode } from "./support/editor.ts";
+import { componentNode, loadSlider, numberIn, savedIndicator, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -20,11 +20,10 @@ async function dragOut(page: Page, source: Locator, x: number, y: number, title:
   await page.mouse.click(150, 120);
 }
 
-test("only writes reach the payment provider of a web shop, and two clicks change that guess", async ({ page }) => {
-  const canvas = page.locator(".react-flow");
+test("only writes reach the payment provider of a web shop, and an answer changes that guess", async ({ page }) => {
   const payments = page.getByRole("group", { name: /^Service to Payment provider/ });
-  const chip = canvas.getByRole("button", { name: "writes only, guess for Service → Payment provider" });
-  const menu = page.getByRole("dialog", { name: "Guess for Service → Payment provider" });
+  const questions = page.getByRole("region", { name: "Questions" });
+  const heading = questions.getByRole("heading", { level: 3 });
 
   await test.step("draw the shop and set its rates", async () => {
     await openEmptyDesign(page);
@@ -37,62 +36,68 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await componentNode(page, "Client").click({ position: { x: 170, y: 60 } });
     await page.keyboard.type("100\n");
     await expect(payments).toHaveAccessibleName(/guessed: writes only, 10 per second/);
-    const rates = (await openTab(page, "Overview")).getByRole("textbox", { name: /^Rate of/ });
-    await rates.first().fill("400");
-    await rates.last().fill("20");
-    await page.mouse.click(150, 120);
-    await expect(componentNode(page, "Service")).toHaveAccessibleName(/420 per second/);
-    await expect(payments).toHaveAccessibleName(/guessed: writes only, 20 per second/);
   });
 
-  await test.step("change the guess in two clicks, then undo", async () => {
-    await chip.click();
-    const everyRequest = menu.getByRole("button", { name: /^Every request/ });
-    await expect(everyRequest).toContainText(/420\sreq\/s/u);
-    await expectAccessible(page, "a guess and its alternatives");
-    await everyRequest.click();
-    await expect(payments).toHaveAccessibleName(/every request, 420 per second/);
-    await expect(chip).toHaveCount(0);
-    await page.getByRole("button", { name: "Undo: Change guess for Service → Payment provider" }).click();
-    await expect(payments).toHaveAccessibleName(/guessed: writes only, 20 per second/);
-  });
-
-  await test.step("set a percentage by keyboard", async () => {
-    await payments.focus();
-    await page.keyboard.press("Enter");
-    await page.keyboard.press("Tab");
-    await expect(chip).toBeFocused();
-    await page.keyboard.press("Enter");
-    await menu.getByRole("button", { name: "Percentage…" }).press("Enter");
-    await expect(menu.getByRole("textbox", { name: "Percentage of writes" })).toBeFocused();
-    await page.keyboard.type("150\n");
-    await expect(menu.getByRole("textbox")).toHaveAttribute("aria-invalid", "true");
-    await menu.getByRole("textbox").fill("25");
-    await page.keyboard.press("Enter");
-    await expect(payments).toHaveAccessibleName(/writes only, 25%[^,]*, 5 per second/u);
-    await expect(payments).toBeFocused();
+  await test.step("give the rate with a mix instead", async () => {
     await page.keyboard.press("ControlOrMeta+z");
-    await page.keyboard.press("Escape");
+    await componentNode(page, "Client").click({ position: { x: 170, y: 60 } });
+    await page.keyboard.type("400");
+    await page.keyboard.press("Tab");
+    await page.keyboard.type("80\n");
+    await expect(payments).toHaveAccessibleName(/guessed: writes only, 80 per second/);
   });
 
-  await test.step("confirm every guess and count in the Assumptions list", async () => {
-    // At this rate, the payment provider would be overloaded if every request called it.
-    await (await openTab(page, "Overview"))
-      .getByRole("textbox", { name: /^Rate of/ })
-      .first()
-      .fill("12000");
-    const list = (await openTab(page, "Assumptions")).getByRole("region", { name: "Guessed traffic" });
-    await expect(list).toContainText(/Payment provider\s*Can change the verdict/);
-    await list.getByRole("listitem").filter({ hasText: "Payment provider" }).hover();
-    await expect(chip).toHaveAttribute("data-highlighted");
-    await expectAccessible(page, "the Assumptions list");
-    await list.getByRole("button", { name: "Confirm all" }).click();
-    await expect(list).toContainText("No values are guessed.");
-    await expect(canvas.getByRole("button", { name: /guess for/ })).toHaveCount(0);
-    await expect(canvas.getByText("writes only", { exact: true })).toBeVisible();
-    await expect(payments).toHaveAccessibleName(/, writes only, 20 per second/);
+  await test.step("answer by keyboard at a previewed load, and get the previewed number", async () => {
+    const layout = async () => {
+      await expect(savedIndicator(page)).toBeVisible();
+      const { nodes } = JSON.parse((await storedDesigns(page))[0]?.text ?? "");
+      return JSON.stringify(nodes, ["id", "position", "x", "y"]);
+    };
+    const before = await layout();
+    await loadSlider(page).press("PageUp");
+    await page.getByRole("button", { name: "3 questions could change this answer" }).press("Enter");
+    await expect(heading).toHaveText("How often does Service call Payment provider?");
+    await expect(questions).toContainText(/1 of 3.*has a side effect/);
+    await expect(questions.getByRole("radio", { name: /^Writes only Assumed \d/ })).toBeChecked();
+    await expect(componentNode(page, "Payment provider").locator("[class*=_target]").first()).toBeVisible();
+    const other = questions.getByRole("textbox", { name: "Another percentage" });
+    await other.pressSequentially("150\n");
+    await expect(other).toHaveAccessibleDescription(/at most 100/);
+    await other.fill("50");
+    await expect(questions.getByRole("status")).toContainText("req/s");
+    const previewed = await numberIn(questions.getByRole("status"));
+    await expectAccessible(page, "a question");
+    await other.press("Enter");
+    await expect(payments).toHaveAccessibleName(/50% of requests, guessed: as writes, 400 per second/u);
+    await expect(heading).toBeFocused();
+    await expect(questions.getByRole("button", { name: "Confirm" })).toBeEnabled();
+    await expect(questions).toContainText("2 of ");
+    await expect(questions).not.toContainText("How often does Service call Payment provider?");
+    const skipped = await heading.innerText();
+    await questions.getByRole("button", { name: "Skip" }).click();
+    await expect(heading).not.toHaveText(skipped);
+    await openTab(page, "Overview");
+    expect(await numberIn(metricTile(page, "Max throughput"))).toBe(previewed);
+    expect(await layout()).toBe(before);
+    await page.getByRole("button", { name: "Undo: Answer question" }).click();
+    await expect(payments).toHaveAccessibleName(/guessed: writes only, 160 per second/);
+  });
+
+  await test.step("change and confirm a guess, and pin the counts, in All assumptions", async () => {
+    await openTab(page, "Assumptions");
+    const guess = page.getByRole("button", { name: "writes only, guess for Service → Payment provider" });
+    await guess.click();
+    await page.getByRole("menuitem", { name: "Every request" }).click();
+    await expect(payments).toHaveAccessibleName(/every request, 800 per second/);
+    await expect(page.getByRole("heading", { name: "Guessed traffic" })).toBeFocused();
+    await page.getByRole("button", { name: "Undo: Change guess for Service → Payment provider" }).click();
+    await expectAccessible(page, "All assumptions");
+    await guess.click();
+    await page.getByRole("menuitem", { name: "Confirm guess" }).click();
+    await expect(guess).toHaveCount(0);
+    await expect(payments).toHaveAccessibleName(/, writes only, 160 per second/);
     const sized = page.getByRole("region", { name: "Auto-sized components" });
-    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "9");
+    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "2");
     await sized.getByRole("button", { name: "Pin all" }).click();
     await expect(sized).toContainText("No component is auto-sized.");
   });

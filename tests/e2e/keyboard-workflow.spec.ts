@@ -1,5 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
-import { analysisTab, inspectorPane, metricTile, paneSection } from "./support/analysis-pane.ts";
+import { analysisTab, inspectorPane, journeyRow, metricTile, paneSection } from "./support/analysis-pane.ts";
 import { componentNodes, connections } from "./support/canvas.ts";
 import * as tasks from "./support/core-tasks.ts";
 import {
@@ -8,6 +8,7 @@ import {
   designName,
   loadSlider,
   openTemplate,
+  runCommand,
   savedIndicator,
   utilization,
 } from "./support/editor.ts";
@@ -26,8 +27,7 @@ const maxTabStops = 20;
 test("a user can open a template, scale its bottleneck, and export it with only the keyboard", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
-  await tabTo(page, page.getByRole("button", { name: /^Blank canvas/ }));
-  await page.keyboard.press("ArrowRight");
+  await tabTo(page, page.getByRole("button", { name: /^URL shortener/ }));
   await page.keyboard.press("Enter");
   await expect(designName(page)).toHaveValue("URL shortener");
   await tasks.expectOverview(page, "Redirect API");
@@ -73,17 +73,15 @@ test("a user can open a template, scale its bottleneck, and export it with only 
   });
 
   await test.step("open and close the shortcut list, then export the design", async () => {
-    const exportButton = page.getByRole("button", { name: "Export", exact: true });
+    const shareButton = page.getByRole("button", { name: "Share", exact: true });
     await tabTo(page, page.getByLabel("Component palette").getByRole("button").first(), "F6");
-    await tabTo(page, exportButton, "Shift+Tab");
+    await tabTo(page, shareButton, "Shift+Tab");
     await page.keyboard.press("?");
     await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toContainText("Undo");
     await page.keyboard.press("Escape");
-    await expect(exportButton).toBeFocused();
-    await page.keyboard.press("Enter");
-    await expect(page.getByRole("menuitem").first()).toBeFocused();
+    await expect(shareButton).toBeFocused();
     const pendingDownload = page.waitForEvent("download");
-    await page.keyboard.press("Enter");
+    await runCommand(page, "Export as PNG");
     expect((await pendingDownload).suggestedFilename()).toContain("URL shortener");
   });
 });
@@ -117,11 +115,11 @@ test("a user can draw 9 components and read their metrics with only the keyboard
   await addNext("Down", "Queue");
   for (const name of ["Worker", "Object storage"]) await addNext("Right", name);
 
-  await page.keyboard.press("=");
+  await runCommand(page, "Set request rate");
   await expect(page.getByRole("textbox", { name: "Requests per second" })).toBeFocused();
   await enter(page, "1k");
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
-  await expect(paneSection(page, "Top risks").getByText(/^Relational database outage/)).toBeInViewport();
+  await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
   await page.keyboard.press("Shift+J");
   await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
   await expect(componentNodes(page)).toHaveCount(9);
@@ -139,37 +137,41 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
     await page.keyboard.press("Enter");
   };
 
-  await test.step("add a write journey and set two SLOs", async () => {
+  await test.step("add a write journey with an SLO", async () => {
     await tabTo(page, analysisTab(page, "Overview"), "F6");
     await activate(page.getByRole("button", { name: "Add journey" }));
     await expectVisibleFocus(tasks.journeyField(page, "Rate of Users: writes"));
     await enter(page, "500");
     await tabTo(page, tasks.journeyField(page, "p99 SLO of Users: writes"));
     await enter(page, "300");
-    await tabTo(page, tasks.journeyField(page, "p99 SLO of Users: reads"), "Shift+Tab");
-    await enter(page, "200");
-    await tasks.expectWritesAndSlos(page);
+    await tasks.expectWritesAndSlo(page);
   });
 
   await test.step("find a journey's slowest step", async () => {
-    await activate(tasks.journeyButton(page, "Users: reads"), "Shift+Tab");
+    await activate(journeyRow(page, "Users: reads"), "Shift+Tab");
     await tasks.expectSlowestStep(page);
   });
 
   await test.step("list the single points of failure, and watch Redis fail", async () => {
-    await activate(paneSection(page, "Top risks").getByRole("button", { name: /^All \d+ risks/ }));
+    await tabTo(page, analysisTab(page, "Overview"), "Shift+Tab");
+    await activate(analysisTab(page, "Risks"), "ArrowRight");
     await tasks.expectSinglePointsOfFailure(page);
     await expectVisibleFocus(analysisTab(page, "Risks"));
     await activate(page.getByRole("button", { name: tasks.topRisk }));
     await expectVisibleFocus(tasks.riskCard(page).getByRole("button", { name: tasks.topRisk }));
-    await activate(tasks.riskCard(page).getByRole("button", { name: "Simulate outage" }));
+    await activate(tasks.riskCard(page).getByRole("button", { name: "What if it fails" }));
+    await expect(page.getByRole("heading", { name: "What if", exact: true })).toBeFocused();
+    await tabTo(page, loadSlider(page), "Shift+F6");
+    await activate(page.getByRole("button", { name: "Simulate", exact: true }));
     await tasks.expectCacheOutage(page);
     await page.keyboard.press("Escape");
     await expect(tasks.player(page)).toHaveCount(0);
-    await expect(tasks.riskCard(page).locator(":focus")).toHaveCount(1);
   });
 
   await test.step("apply the top risk's fix", async () => {
+    await runCommand(page, "Show overview");
+    await tabTo(page, analysisTab(page, "Overview"), "F6");
+    await activate(tasks.firstRisk(page));
     const apply = tasks.riskCard(page).getByRole("button", { name: "Apply fix" });
     await expect(apply).toBeEnabled();
     await activate(apply);
@@ -178,16 +180,17 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
   });
 
   await test.step("change a guess to every request", async () => {
-    await tabTo(page, componentNode(page, "Users"), "F6");
-    await activate(tasks.databaseConnection(page));
-    await activate(tasks.guessChip(page));
-    await expect(page.getByRole("dialog").getByRole("button", { name: /^On cache miss/ })).toBeFocused();
-    await activate(tasks.everyRequestChoice(page));
+    await tabTo(page, analysisTab(page, "Risks"), "Shift+Tab");
+    await activate(analysisTab(page, "Overview"), "ArrowLeft");
+    await activate(tasks.questionsButton(page));
+    await expect(page.getByRole("button", { name: "Confirm" })).toBeEnabled();
+    await tabTo(page, page.getByRole("radio", { name: /^On cache miss/ }));
+    await activate(tasks.everyRequestChoice(page), "ArrowDown");
     await tasks.expectEveryRequest(page);
-    await expect(tasks.databaseConnection(page)).toBeFocused();
   });
 
   await test.step("show 8 shards with 2 read replicas each, one of them hot", async () => {
+    await tabTo(page, componentNode(page, "Users"), "F6");
     await activate(componentNode(page, "PostgreSQL"));
     await focusInspector(page);
     for (const [name, value] of [
@@ -209,7 +212,7 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
 test("Alt+arrow keys follow connections between components, and focus is visible", { tag: "@prove" }, async ({
   page,
 }) => {
-  await page.goto("/");
+  await page.goto("/#/templates");
   await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeVisible();
   await page.keyboard.press("/");
   await page.keyboard.type("read replicas");

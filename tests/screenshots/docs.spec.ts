@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { root } from "../../scripts/lib/processes.mjs";
 import { readCodeBlocks, readText } from "../docs/pages.ts";
-import { metricTile, openTab, paneSection } from "../e2e/support/analysis-pane.ts";
+import { answer, journeyRow, metricTile, openTab, paneSection } from "../e2e/support/analysis-pane.ts";
 import { boxOf, openEmptyDesign, settledBoxOf } from "../e2e/support/canvas.ts";
 import * as tasks from "../e2e/support/core-tasks.ts";
 import { componentNode, openTemplate, savedIndicator } from "../e2e/support/editor.ts";
@@ -36,8 +36,8 @@ async function paneDownTo(page: Page, last: Locator) {
 test("README.md", async ({ page }) => {
   await openTemplate(page, "URL shortener");
   await expect(page.getByText(/steps add up to/)).toBeVisible();
-  await expect(paneSection(page, "Top risks").getByRole("listitem").first()).toBeVisible();
-  await expect(paneSection(page, "Assumptions").locator("li, p").first()).toBeVisible();
+  await expect(tasks.firstRisk(page)).toBeVisible();
+  await expect(answer(page)).toContainText("Handles");
   await saveScreenshot(page, "editor.png");
 });
 
@@ -73,7 +73,7 @@ test("getting-started.md and analysis.md", async ({ page }) => {
     await openEmptyDesign(page);
     await quickAdd(page, components);
     await quickAdd(page, journeys);
-    await tasks.journeyButton(page, "Checkout").click();
+    await journeyRow(page, "Checkout").click();
     await page.getByRole("radio", { name: "Sequence" }).click();
     await expect(page.getByRole("option", { name: /charge card/ })).toBeVisible();
     await page.keyboard.press("Escape");
@@ -85,17 +85,17 @@ test("getting-started.md and analysis.md", async ({ page }) => {
     for (const tile of ["Max throughput", "Availability"] as const) {
       await expect(metricTile(page, tile)).toContainText(documented(tile));
     }
-    const [bottleneck = "", rate = ""] = documented("Bottleneck").split(", at ");
-    await expect(paneSection(page, "Bottlenecks")).toContainText(
-      new RegExp(`${bottleneck}[^/]*${rate.replace(" ", "\\s")}`),
-    );
-    const topRisk = paneSection(page, "Top risks").getByRole("listitem").first();
+    const topRisk = tasks.firstRisk(page);
     await expect(topRisk).toContainText(documented("Top risk"));
-    await expect(paneSection(page, "Assumptions").locator("li, p").first()).toBeVisible();
+    await expect(answer(page)).toContainText("Handles");
     await expect(metricTile(page, "p99 latency")).toContainText(/\d to \d/);
     await saveScreenshot(page, "images/first-design.png");
     await saveScreenshot(page, "images/overview-tab.png", paneSection(page, "Journeys"));
     await openTab(page, "Performance");
+    const [bottleneck = "", rate = ""] = documented("Bottleneck").split(", at ");
+    await expect(paneSection(page, "Bottlenecks")).toContainText(
+      new RegExp(`${bottleneck}[^/]*${rate.replace(" ", "\\s")}`),
+    );
     await expect(paneSection(page, "Latency vs. load").locator("canvas").first()).toBeVisible();
     await saveScreenshot(page, "images/performance-tab.png", paneSection(page, "Utilization by component"));
     await openTab(page, "Overview");
@@ -130,7 +130,8 @@ test("simulation.md", async ({ page }) => {
   await quickAdd(page, "users reads 40k/s writes 500/s p99 < 200ms -> lb -> api x30 -> redis, postgres");
   await expect(metricTile(page, "Max throughput")).toContainText("req/s");
   await componentNode(page, "Redis").click({ button: "right" });
-  await page.getByRole("menuitem", { name: "Simulate outage" }).click();
+  await page.getByRole("menuitem", { name: "What if it fails" }).click();
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
   await tasks.expectCacheOutage(page);
   await page.locator(".react-flow__pane").click({ position: { x: 700, y: 30 } });
   const playhead = page.getByRole("slider", { name: "Playback position" });

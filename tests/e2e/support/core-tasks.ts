@@ -1,6 +1,6 @@
 // The results of the editor's core tasks. The mouse and keyboard tests reach them in the same order, on one design.
 import type { Locator, Page } from "@playwright/test";
-import { inspectorPane, metricTile, paneSection } from "./analysis-pane.ts";
+import { answer, inspectorPane, metricTile, paneSection } from "./analysis-pane.ts";
 import { coveredComponents } from "./canvas.ts";
 import { componentNode, utilization } from "./editor.ts";
 import { expect } from "./test.ts";
@@ -11,17 +11,16 @@ export const topRisk = "Redis outage overloads PostgreSQL";
 
 export const journeyField = (page: Page, name: string): Locator =>
   paneSection(page, "Journeys").getByRole("textbox", { name });
-export const journeyButton = (page: Page, name: string): Locator =>
-  paneSection(page, "Journeys").getByRole("button", { name, exact: true });
 export const inspectorField = (page: Page, name: string): Locator =>
   inspectorPane(page).getByRole("textbox", { name, exact: true });
+export const firstRisk = (page: Page): Locator => paneSection(page, "Other risks").getByRole("button").first();
 export const riskCard = (page: Page): Locator => page.getByRole("article", { name: topRisk });
 export const player = (page: Page): Locator => page.getByRole("region", { name: "Simulation", exact: true });
-export const guessChip = (page: Page): Locator =>
-  page.locator(".react-flow").getByRole("button", { name: "on cache miss, guess for API → PostgreSQL" });
+export const questionsButton = (page: Page): Locator => page.getByRole("button", { name: /could change this answer/ });
+const cacheQuestion = "When does API call PostgreSQL?";
 export const everyRequestChoice = (page: Page): Locator =>
-  page.getByRole("dialog", { name: "Guess for API → PostgreSQL" }).getByRole("button", { name: /^Every request/ });
-export const databaseConnection = (page: Page): Locator => page.getByRole("group", { name: /^API to PostgreSQL/ });
+  page.getByRole("form", { name: cacheQuestion }).getByRole("radio", { name: /^Every request.*Fails at this load/ });
+const databaseConnection = (page: Page): Locator => page.getByRole("group", { name: /^API to PostgreSQL/ });
 
 /** Types the sketch on the home page, and waits for its results. */
 export async function openSketch(page: Page): Promise<void> {
@@ -29,12 +28,12 @@ export async function openSketch(page: Page): Promise<void> {
   await page.getByRole("textbox", { name: /^Type components/ }).fill(sketch);
   await page.keyboard.press("Enter");
   // This includes loading the editor and starting its workers.
-  await expect(paneSection(page, "Top risks").getByRole("listitem").first()).toContainText(topRisk, {
+  await expect(firstRisk(page)).toContainText(topRisk, {
     timeout: 30_000,
   });
 }
 
-/** Asserts that the four tiles and all bottlenecks are in view, and that nothing covers a card. */
+/** Asserts that the four tiles and the answer are in view, and that nothing covers a card. */
 export async function expectOverview(page: Page, bottleneck: string): Promise<void> {
   const tiles = [
     ["Max throughput", /\d\s?req\/s/u],
@@ -46,18 +45,17 @@ export async function expectOverview(page: Page, bottleneck: string): Promise<vo
     await expect(metricTile(page, name)).toContainText(value);
     await expect(metricTile(page, name)).toBeInViewport({ ratio: 1 });
   }
-  await expect(paneSection(page, "Bottlenecks").getByText(bottleneck, { exact: true })).toBeVisible();
-  await expect(paneSection(page, "Bottlenecks")).toBeInViewport({ ratio: 1 });
-  await expect(componentNode(page, bottleneck).getByText("Bottleneck", { exact: true })).toBeVisible();
+  await expect(answer(page)).toContainText(/is the first limit, at about \d/);
+  await expect(componentNode(page, bottleneck)).toHaveAccessibleName(/bottleneck/);
+  await expect(answer(page)).toBeInViewport({ ratio: 1 });
   await expect.poll(() => coveredComponents(page)).toEqual([]);
 }
 
-/** Expects 500 writes/s, which bypass the cache, and SLOs of 200 ms for reads and 300 ms for writes. */
-export async function expectWritesAndSlos(page: Page): Promise<void> {
+/** Expects 500 writes/s, which bypass the cache, and their SLO of 300 ms. */
+export async function expectWritesAndSlo(page: Page): Promise<void> {
   await expect(componentNode(page, "API")).toHaveAccessibleName(/40,500 per second/);
   // 20% of the reads miss the cache.
   await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/8,500 per second/);
-  await expect(journeyField(page, "p99 SLO of Users: reads")).toHaveValue("200");
   await expect(journeyField(page, "p99 SLO of Users: writes")).toHaveValue("300");
   await expect(metricTile(page, "p99 latency")).toContainText(/Users: writes.*SLO (300\sms|likely met|at risk)/u);
 }
@@ -73,8 +71,9 @@ export async function expectSlowestStep(page: Page): Promise<void> {
 
 export async function expectSinglePointsOfFailure(page: Page): Promise<void> {
   const section = paneSection(page, "Single points of failure");
-  await expect(section.getByRole("listitem")).toHaveText([/PostgreSQL outage .*fails 21% of/]);
-  await expect(paneSection(page, "Other risks").getByRole("listitem").first()).toContainText(topRisk);
+  await expect(section.getByRole("button")).toHaveText(["PostgreSQL"]);
+  await expect(paneSection(page, "Risks by severity")).toContainText(/PostgreSQL outage .*fails 21% of/);
+  await expect(paneSection(page, "Risks by severity").getByRole("listitem").first()).toContainText(topRisk);
   await expect(section).toBeInViewport({ ratio: 1 });
 }
 
@@ -88,13 +87,13 @@ export async function expectCacheOutage(page: Page): Promise<void> {
 
 export async function expectTopRiskFixed(page: Page): Promise<void> {
   await expect(page.getByRole("region", { name: "Messages" })).toContainText(/Applied: .*Redis/);
-  await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/PostgreSQL outage/]);
-  await expect(paneSection(page, "Other risks")).not.toContainText(topRisk);
+  await expect(paneSection(page, "Single points of failure").getByRole("button")).toHaveText(["PostgreSQL"]);
+  await expect(paneSection(page, "Risks by severity")).not.toContainText(topRisk);
 }
 
 export async function expectEveryRequest(page: Page): Promise<void> {
   await expect(databaseConnection(page)).toHaveAccessibleName(/, every request, .*40,500 per second/);
-  await expect(guessChip(page)).toHaveCount(0);
+  await expect(page.getByText(cacheQuestion)).toHaveCount(0);
   await expect(componentNode(page, "PostgreSQL").getByText("Overloaded", { exact: true })).toBeVisible();
 }
 
