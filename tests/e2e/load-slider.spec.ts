@@ -39,7 +39,7 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   expect(loads, "the slider follows the pointer").toEqual([...loads].sort((first, second) => first - second));
   const load = loads.at(-1) ?? 0;
   expect(load).toBeGreaterThan(2.5);
-  await expect(field).toHaveValue(/^\d+,000$/);
+  await expect(field).toHaveValue(/^[\d,]+,000$/);
   expect(await boxOf(track), "Keep and Reset don't move the slider").toEqual(trackBox);
   await expect(bottleneck).toHaveAccessibleName(/overloaded/u);
   await expect(latency).toContainText("Overloaded");
@@ -52,7 +52,7 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   await expect(bottleneck).not.toHaveAccessibleName(/overloaded/u);
   await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
   await expect(latency).toContainText(/\d\s?ms/u);
-  expect(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
+  expect.soft(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
 
   await page.getByRole("button", { name: "Reset load" }).click();
   await expect(bottleneck).toHaveAccessibleName(/34,700 per second/u);

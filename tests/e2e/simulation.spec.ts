@@ -45,11 +45,11 @@ test("failing a component during a simulation raises the error rate until it rec
   await expect(successChart(page)).toHaveAttribute("data-alert", "false");
   await database.click();
   await page.keyboard.press("x");
-  await page.getByRole("button", { name: "Close inspector" }).click();
   await expect(player(page).getByRole("heading")).toContainText("Database outage");
+  await page.getByRole("button", { name: "Close inspector" }).click();
   await expect(database).toHaveAccessibleName(/down/i, longTimeout);
   await expect(successChart(page)).toHaveAttribute("data-alert", "true", longTimeout);
-  await expect(metricTile(page, "Success rate")).toContainText("% errors");
+  await expect(metricTile(page, "Success rate")).toContainText("Save a change is down", longTimeout);
 
   await player(page).getByRole("button", { name: "Recover" }).click();
   await expect(player(page).getByRole("status")).toContainText("Database recovered", longTimeout);

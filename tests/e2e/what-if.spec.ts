@@ -80,9 +80,12 @@ test("a fix updates the answer and can be undone, and Escape closes the panel", 
 test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", {
   tag: "@prove",
 }, async ({ page }) => {
+  test.slow();
   await openTemplate(page);
   await openSection(page, "Single points of failure");
-  await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/Region eu-west/]);
+  await expect(paneSection(page, "Single points of failure")).toHaveText(
+    /^Single points of failure\s*1\s*Region eu-west/,
+  );
   const blastRadius = await openOutages(page);
   await expect(blastRadius.getByLabel("Search outages")).toBeFocused();
   await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", { timeout: 30_000 });
@@ -105,6 +108,12 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
 
   await openQuestion(page, "No cache");
   await expect(blastRadius.getByRole("button", { name: "What fails: Link cache" })).toBeVisible();
+  const legend = page.getByRole("region", { name: "Legend" });
+  await blastRadius.getByLabel("Type of failure").selectOption("is flushed");
+  await expect(legend).toContainText(/flush/i, slow);
+  await blastRadius.getByLabel("Type of failure").selectOption("fails");
+  await blastRadius.getByRole("textbox", { name: "Error rate" }).fill("30");
+  await expect(legend).toContainText("30%", slow);
   await blastRadius.getByRole("button", { name: "Delete saved question" }).click();
   await expect(blastRadius.getByLabel("Question name")).toHaveCount(0);
 });

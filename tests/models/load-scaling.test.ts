@@ -70,8 +70,11 @@ describe("the load slider", () => {
     expectSameResults(slide(open(rate), load), reportOf(open(rate * load)));
   });
 
-  it("matches the kept load if the requirements set the storage growth", async () => {
-    const design = await templateDesign("file-sync");
+  it.each([
+    ["records per day", "file-sync"],
+    ["per-user quotas", "rate-limiter"],
+  ])("matches the kept load with %s", async (_name, id) => {
+    const design = await templateDesign(id);
     expectSameResults(slide(design, 2), reportOf(withKeptLoad(design, 2)));
   });
 

@@ -24,10 +24,13 @@ function atLoad(design: Design, journey: Journey, load: number): Journey {
   if (journey.users !== undefined)
     return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
   const scale = (rate: number): number => roundToDigits(rate * load, 12);
+  const { quota } = journey;
   const range = journey.ranges?.ratePerSecond;
   return {
     ...journey,
     ratePerSecond: scale(journeyRatePerSecond(design, journey)),
+    // More load means more users, so the same percentage exceeds a per-user quota.
+    ...(quota && { quota: { ...quota, users: clamp(Math.round(quota.users * load), 1, limits.quotaCount) } }),
     ...(range && { ranges: { ratePerSecond: [scale(range[0]), scale(range[1])] } }),
   };
 }

@@ -4,6 +4,7 @@ import { metricsHiddenMessage, shouldShowMetrics } from "#src/editor/session/met
 import type { Session } from "#src/editor/session/session.ts";
 import { requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
+import { closeQuestion } from "#src/editor/ui-store/open-question.ts";
 import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
 
 /** Toggles the canvas's metrics and the analysis pane together. If the design has no traffic, asks for a rate. */
@@ -26,6 +27,11 @@ export function analyzeAction(
     run() {
       if (!hasTraffic(session.store.getState().design)) return requestTraffic(session);
       const turnsOn = !isOn();
+      if (!turnsOn) {
+        // Their controls are about to disappear.
+        closeQuestion(session);
+        session.setLoad(1);
+      }
       session.setMetricsVisibility(turnsOn ? "shown" : "hidden");
       showPane?.(turnsOn && !hasTabBar());
     },
