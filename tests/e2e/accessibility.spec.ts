@@ -1,7 +1,8 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible, expectNoViolations } from "./support/accessibility.ts";
-import { allSettings, inspectorPane, openSection, openTab, tabNames } from "./support/analysis-pane.ts";
+import { allSettings, inspectorPane, openJourney, openSection, openTab, tabNames } from "./support/analysis-pane.ts";
 import { openEmptyDesign } from "./support/canvas.ts";
+import { pointOn } from "./support/connections.ts";
 import * as tasks from "./support/core-tasks.ts";
 import { clickMenuItem, componentNode, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -28,7 +29,7 @@ test("the home page and the trash have no accessibility violations", async ({ pa
   await expectNoViolations(page, "empty");
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
-  await expect(page.getByRole("heading", { name: "Your designs" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
   await expectNoViolations(page, "with a design");
   await page.getByRole("button", { name: "More actions for URL shortener" }).click();
   await expect(page.getByRole("menuitem", { name: "Rename" })).toBeVisible();
@@ -54,7 +55,7 @@ test("the editor has no accessibility violations on any tab, at normal load or o
   await expectNoViolations(page, "the whole editor");
   for (const tab of tabNames.slice(1)) {
     await openTab(page, tab);
-    await expandSections(page, "[role=tabpanel]");
+    await expandSections(page, "[data-region=pane]");
     await expectNoViolations(page, tab, "[data-region=pane]");
   }
   await componentNode(page, "Redirect API").click();
@@ -65,7 +66,9 @@ test("the editor has no accessibility violations on any tab, at normal load or o
   await expectNoViolations(page, "overloaded");
 });
 
-test("the empty canvas, inspectors, shards, guesses, and player have no accessibility violations", async ({ page }) => {
+test("the empty canvas, inspectors, shards, questions, and player have no accessibility violations", async ({
+  page,
+}) => {
   test.slow();
   await page.setViewportSize({ width: 1440, height: 900 });
   await openEmptyDesign(page);
@@ -76,13 +79,16 @@ test("the empty canvas, inspectors, shards, guesses, and player have no accessib
     await expectNoViolations(page, label, "[data-region=pane]");
   };
 
-  await tasks.guessChip(page).click();
-  await expect(tasks.everyRequestChoice(page)).toContainText("req/s");
-  await expectNoViolations(page, "the guess menu");
-  await page.getByRole("button", { name: "Connection settings" }).click();
+  await tasks.questionsButton(page).click({ timeout: 30_000 });
+  await expect(page.getByRole("radio").first()).toBeVisible();
+  await expectNoViolations(page, "a question");
+  await page.getByRole("button", { name: "Back", exact: true }).press("Enter");
+  await expect(page.getByRole("tab", { name: "Overview" })).toBeFocused();
+  const { x, y } = await pointOn(page.getByRole("group", { name: /^API to PostgreSQL/ }), 0.9);
+  await page.mouse.click(x, y);
   await checkInspector("a connection");
   await page.getByRole("button", { name: "Close inspector" }).click();
-  await tasks.journeyButton(page, "Users: reads").click();
+  await openJourney(page, "Users: reads");
   await page.getByRole("button", { name: "Settings of Users: reads" }).click();
   await checkInspector("a journey");
   await inspectorPane(page).getByRole("button", { name: "Design settings" }).click();
@@ -104,13 +110,15 @@ test("the empty canvas, inspectors, shards, guesses, and player have no accessib
 
   await tasks.openSketch(page);
   await page.getByRole("button", { name: tasks.topRisk }).click();
-  await tasks.riskCard(page).getByRole("button", { name: "Simulate outage" }).click();
+  await tasks.riskCard(page).getByRole("button", { name: "What if it fails" }).click();
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
+  await openTab(page, "Risks");
   await tasks.expectCacheOutage(page);
   await tasks.player(page).getByRole("button", { name: "Pause" }).click();
   await expectNoViolations(page, "the player and a risk, during an outage");
   await openTab(page, "Overview");
-  await tasks.player(page).getByRole("button", { name: "Inject failure" }).click();
-  await expectNoViolations(page, "the tiles and the failure list, during an outage");
+  await expect(page.getByRole("heading", { name: "Simulating a scenario." })).toBeVisible();
+  await expectNoViolations(page, "the tiles, during an outage");
 });
 
 test("the version history has no accessibility violations", async ({ page }) => {
@@ -131,9 +139,9 @@ test("dialogs, menus, and the recovery page have no accessibility violations", a
   await openTemplate(page);
 
   await test.step("menus and dialogs", async () => {
-    await page.getByRole("button", { name: "Export", exact: true }).click();
+    await page.getByRole("button", { name: "Menu", exact: true }).click();
     await expect(page.getByRole("menuitem").first()).toBeVisible();
-    await expectAccessible(page, "export", "[role=menu]");
+    await expectAccessible(page, "the main menu", "[role=menu]");
     await page.keyboard.press("Escape");
     await openSection(page, "Utilization by component");
     await page.getByRole("button", { name: "Plan capacity" }).click();
@@ -181,7 +189,7 @@ test.describe("with reduced motion", () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await openTemplate(page);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/per second/);
-    await page.getByRole("button", { name: "Export", exact: true }).click();
+    await page.getByRole("button", { name: "Menu", exact: true }).click();
     await expect(page.getByRole("menuitem").first()).toBeVisible();
     expect(await page.evaluate(listAnimations)).toEqual([]);
     await page.keyboard.press("Escape");

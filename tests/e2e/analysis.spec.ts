@@ -1,5 +1,15 @@
 import type { Page } from "@playwright/test";
-import { analysisTab, inspectorPane, metricTile, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
+import {
+  analysisTab,
+  answer,
+  inspectorPane,
+  journeyRow,
+  metricTile,
+  openJourney,
+  openSection,
+  openTab,
+  paneSection,
+} from "./support/analysis-pane.ts";
 import {
   componentNode,
   dropFile,
@@ -34,11 +44,12 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   await openTemplate(page);
 
   await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {
-    const bars = paneSection(page, "Bottlenecks");
-    await expect(bars.getByRole("listitem").first()).toContainText(/^Redirect API.*54%.*70,000\sreq\/s/u);
+    await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at about 70,000/u);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
     // The latency SLO is missed just before saturation.
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*80% headroom at peak/);
+    const bars = await openSection(page, "Bottlenecks");
+    await expect(bars.getByRole("row").nth(1)).toContainText(/^Redirect API.*54%.*70,000\sreq\/s/u);
     await expect(bars).toContainText("limited by the latency SLO of Follow a link");
 
     await openSection(page, "Utilization by component");
@@ -54,18 +65,20 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     // Redirect API is no longer among the busiest components.
     await page.getByRole("button", { name: /^Show \d+ more$/ }).click();
     await expect.poll(() => readRate(page, "Redirect API", "capacity")).toBe(2 * before);
-    await openTab(page, "Overview");
-    await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
+    await expect(bars.getByRole("row").nth(1)).toContainText("Click counter");
 
     await page.getByRole("button", { name: /^Undo: Set instances of Redirect API/ }).click();
-    await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
+    await expect(bars.getByRole("row").nth(1)).toContainText("Redirect API");
   });
 
   await test.step("the suggested instance count applies in one click", async () => {
+    await openTab(page, "Overview");
     await loadSlider(page).press("PageUp");
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*Overloaded at [\d.]+×/);
-    await expect(metricTile(page, "p99 latency")).toContainText("Unbounded");
+    await expect(metricTile(page, "p99 latency")).toContainText("Overloaded");
+    await expect(answer(page)).toContainText("Redirect API is overloaded.");
+    await expect(metricTile(page, "Failed requests")).toContainText(/[1-9][\d.]*%/);
     await openSection(page, "Utilization by component");
     const scaleButton = capacityRow(page, "Redirect API").getByRole("button", {
       name: /^Scale Redirect API to \d+ instances/,
@@ -107,13 +120,13 @@ test("the analysis pane links to the canvas, and validates settings and requirem
 }) => {
   await openTemplate(page);
 
-  await test.step("a bottleneck selects its component, and the inspector leaves the tiles visible", async () => {
-    await paneSection(page, "Bottlenecks").getByRole("button", { name: "Edge gateway", exact: true }).click();
+  await test.step("a bottleneck selects its component, and the inspector replaces the tabs", async () => {
+    await (await openSection(page, "Bottlenecks")).getByText("Edge gateway", { exact: true }).click();
     await expect(componentNode(page, "Edge gateway")).toHaveClass(/selected/);
     await expect(inspectorPane(page)).toBeVisible();
-    await expect(analysisTab(page, "Overview")).toHaveAttribute("aria-selected", "true");
-    await expect(metricTile(page, "Monthly cost")).toBeInViewport({ ratio: 1 });
+    await expect(analysisTab(page, "Performance")).toBeHidden();
     await page.keyboard.press("Escape");
+    await expect(analysisTab(page, "Performance")).toHaveAttribute("aria-selected", "true");
   });
 
   await test.step("the tiles and the Performance tab follow the selected journey", async () => {
@@ -136,7 +149,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   });
 
   await test.step("a risk selects its components", async () => {
-    const risks = await openSection(page, "Other risks");
+    const risks = await openSection(page, "Risks by severity");
     await risks.getByRole("button", { name: /Losing all of Link cache overloads Links DB/ }).click();
     await risks.getByText("Evidence and response").click();
     await expect(risks.getByText("Detection")).toBeVisible();
@@ -176,7 +189,8 @@ test("the analysis pane links to the canvas, and validates settings and requirem
 
   await test.step("requirements set the journey rates and storage", async () => {
     await page.keyboard.press("Escape");
-    const rate = (await openSection(page, "Journeys")).getByRole("textbox", { name: "Rate of Shorten a link" });
+    await openTab(page, "Overview");
+    const rate = (await openJourney(page, "Shorten a link")).getByRole("textbox", { name: "Rate of Shorten a link" });
     // The total peak rate is 100 million users × 11 requests / 86,400 s × a peak ratio of 3. One request in 11 is a
     // write.
     await expect(rate).toHaveAttribute("placeholder", "3,470");
@@ -186,7 +200,8 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await settings.getByRole("button", { name: "Traffic", exact: true }).click();
     await settings.getByRole("textbox", { name: "Peak-to-average ratio" }).fill("6");
     await expect(settings).toContainText(/Peak rate:?\s*76,400\/s/u);
-    await expect(rate).toHaveAttribute("placeholder", "6,940");
+    await openTab(page, "Overview");
+    await expect(journeyRow(page, "Shorten a link")).toContainText("6,940");
   });
 });
 
@@ -194,7 +209,7 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   test.slow();
   await openTemplate(page);
   const badge = componentNode(page, "Link cache").getByTitle(/^Show risks/);
-  const risks = await openSection(page, "Other risks");
+  const risks = await openSection(page, "Risks by severity");
   const timeoutRisk = risks.getByRole("button", { name: /^\w+ .+ has no timeout for / });
   await timeoutRisk.click();
   await risks.getByRole("button", { name: "Apply fix" }).click();
@@ -213,8 +228,8 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   await page.getByRole("textbox", { name: "Reason for accepting this risk" }).fill("The shards are resized in spring.");
   await page.getByRole("button", { name: "Accept", exact: true }).click();
   await expect(outageRisk).toBeHidden();
-  // The cache's other risk is now its worst.
-  await expect(badge).toHaveAttribute("title", /medium/i);
+  // The cache's other risk is medium, which gets no icon.
+  await expect(badge).toHaveCount(0);
   await expect(savedIndicator(page)).toBeVisible();
 
   await page.reload();
@@ -257,5 +272,5 @@ test("a daily peak above capacity shows its backlog and when it drains", { tag: 
   const section = (await openTab(page, "Performance")).getByRole("region", { name: "Backlog over time" });
   await expect(section).toContainText(/Time above capacity\s*8\sh/u);
   await section.getByRole("button", { name: /explain time to drain/i }).click();
-  await expect(page.getByText(/^Capacity exceeds arrivals by/)).toBeVisible();
+  await expect(page.getByText(/^The time after the peak until spare capacity clears the backlog/)).toBeVisible();
 });

@@ -1,9 +1,11 @@
 import type { Page } from "@playwright/test";
-import { componentNode, openTemplate, savedIndicator } from "./support/editor.ts";
+import { componentNode, loadSlider, openTemplate, savedIndicator } from "./support/editor.ts";
+import { waitForRanges } from "./support/likely-ranges.ts";
 import { expect, test } from "./support/test.ts";
 
-test("screen readers announce each move of a component, but not autosaves", async ({ page }) => {
+test("screen readers announce each move of a component and a new answer, but not autosaves", async ({ page }) => {
   await openTemplate(page);
+  await waitForRanges(page);
   await recordAnnouncements(page);
   await componentNode(page, "Redirect API").click();
   const announced: string[] = [];
@@ -18,6 +20,10 @@ test("screen readers announce each move of a component, but not autosaves", asyn
 
   await page.keyboard.press("Control+S");
   await expect.poll(async () => (await readAnnouncements(page)).slice(5).join(" ")).toMatch(/Saved in this browser/);
+
+  await loadSlider(page).press("PageUp");
+  const overloads = async () => (await readAnnouncements(page)).filter((text) => text.includes("is overloaded"));
+  await expect.poll(overloads).toEqual([expect.stringMatching(/^Redirect API is overloaded\. It gets/)]);
 });
 
 /** Records every text change in a live region, which a screen reader would announce. */

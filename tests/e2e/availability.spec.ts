@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 
 test.beforeEach(async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: /New design/ }).first()).toBeVisible();
+  await expect(page.getByRole("button", { name: /Blank canvas/ }).first()).toBeVisible();
 });
 
 test("a realistic design has the same availability and downtime in its tile and in the Risks tab", async ({ page }) => {
@@ -26,6 +26,7 @@ test("marking a load balancer's targets as copies lowers downtime, and can be un
   await expect(tile).toContainText(/down 11\smin/i);
   await componentNode(page, "Load balancer").click();
   await page.getByRole("radio", { name: "Copies" }).click();
+  await openTab(page, "Overview");
   await expect(tile).toContainText(/down 2\smin/i);
   await page.keyboard.press("ControlOrMeta+z");
   await expect(tile).toContainText(/down 11\smin/i);

@@ -9,8 +9,9 @@ test("a small sketch names its machines, and a commitment discount shows in the 
   const discount = (await openSection(page, "Prices")).getByLabel("Commitment discount");
   await discount.fill("25");
   await discount.press("Enter");
-  await expect(paneSection(page, "Cost by component")).toContainText(
-    "2 × t3.micro × $0.0104/h × 730 h × (1 − 25%) = $11.4",
-  );
+  const costs = paneSection(page, "Cost by component");
+  await costs.getByRole("button", { name: /explain monthly cost of API$/ }).click();
+  await expect(page.getByRole("row", { name: "2 × t3.micro × $0.0104/h × 730 h × (1 − 25%) $11.4" })).toBeVisible();
+  await expect(costs).not.toContainText("730 h");
   await expect(page.getByRole("list", { name: "Total cost" })).toContainText(/at least.*Assumes t3.micro/);
 });

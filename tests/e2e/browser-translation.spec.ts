@@ -1,4 +1,4 @@
-import { analysisTab, openTab, visitEverySection } from "./support/analysis-pane.ts";
+import { analysisTab, answer, openTab, visitEverySection } from "./support/analysis-pane.ts";
 import { currentLoad, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -11,11 +11,9 @@ test("browser translation leaves metrics correct and breaks no pane", { tag: "@p
   for (const key of ["End", "Home", "ArrowRight", "PageUp", "PageDown", "End"]) await page.keyboard.press(key);
   const load = await currentLoad(page);
   expect(load).toBe(100);
-  const sliderRegion = page.locator("[data-region=dial]");
-  await expect(sliderRegion).toContainText(/3\.82M\sreq\/s/u);
-  await expect(page.getByText(/limited by the latency SLO/)).toHaveCount(1);
+  await expect(answer(page).getByRole("heading")).toHaveText(/^‹[^‹]+ is overloaded\.›$/);
   await page.keyboard.press("Home");
-  await expect(sliderRegion).toContainText(/3,820\sreq\/s/u);
+  await expect(answer(page).getByRole("heading")).toHaveText(/^‹Handles 3,820\sreq\/s[^‹]*$/u);
   await expect(page.getByText("Redirect API", { exact: true }).first()).toBeVisible();
 
   await visitEverySection(page);

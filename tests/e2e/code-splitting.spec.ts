@@ -44,7 +44,7 @@ test("the home page loads no code that only other screens need", async ({ page, 
     (pageRequest) => pageRequest.resourceType() === "script" && requested.push(new URL(pageRequest.url()).pathname),
   );
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   // The local backup worker must start before the first save. It's a separate script of a few kilobytes.
   const startupPaths = requested.filter(
     (path) => !/\.plimsoll-[^/]*\.js$|\/local-backup\.worker-[^/]*\.js$/.test(path),
@@ -94,11 +94,11 @@ test("the idle home page starts the analysis worker, and the analysis tabs load 
   const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));
   await page.goto("/");
   await analysis;
-  await page.getByRole("button", { name: "New design" }).click();
+  await page.getByRole("button", { name: "Blank canvas" }).click();
   await expect(page.locator(".react-flow__pane")).toBeVisible();
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   expect(page.workers().filter((worker) => worker.url().includes("/analysis.worker-"))).toHaveLength(1);
-  const lazyViews = ["performance-tab", "risks-tab", "cost-tab", "assumptions-tab", "inspector"];
+  const lazyViews = ["performance-tab", "risks-tab", "cost-tab", "assumptions-page", "inspector"];
   const requestedViews = () => lazyViews.filter((name) => requested.some((url) => url.includes(`/assets/${name}-`)));
   expect(requestedViews()).toEqual([]);
   await page.goto("/#/");

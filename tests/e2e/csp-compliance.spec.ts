@@ -1,7 +1,6 @@
 import { metricTile, openInspectorGroup, openTab, visitEverySection } from "./support/analysis-pane.ts";
 import {
   captureDownload,
-  clickMenuItem,
   componentNode,
   designName,
   dropFile,
@@ -34,7 +33,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
   await openTab(page, "Performance");
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
 
-  await clickMenuItem(page, "Auto layout");
+  await page.getByRole("button", { name: "Auto layout", exact: true }).click();
   await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled();
   for (const worker of ["/assets/analysis.worker-", "/assets/elk-worker"]) {
     expect(workers).toContainEqual(expect.stringContaining(worker));
@@ -63,7 +62,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
 
 test("markup, styles, and scripts in a malicious file render as plain text", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   const hostile = `"><img src=x onerror="document.title='breached'"><script>document.title='breached'</script>`;
   const file = {
     format: "plimsoll",
@@ -80,8 +79,7 @@ test("markup, styles, and scripts in a malicious file render as plain text", asy
   await expect(designName(page)).toHaveValue(hostile);
   await expect(metricTile(page, "Max throughput")).toContainText(/\d req\/s/);
   await visitEverySection(page);
-  await page.getByRole("button", { name: "Export" }).click();
-  const { bytes } = await captureDownload(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
+  const { bytes } = await captureDownload(page, () => runCommand(page, "Export as SVG"));
   const svgPage = await page.context().newPage();
   await svgPage.setContent("<title>picture</title>");
   const parsed = await svgPage.evaluate((text) => {

@@ -4,7 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { forcedColors: "active" } });
 
-test("in high contrast mode, bars and tracks differ from their background, and overloaded bars are hatched", async ({
+test("in high contrast mode, bars and tracks differ from their background, and overloaded cards are inverted", async ({
   page,
 }) => {
   await openTemplate(page);
@@ -21,7 +21,9 @@ test("in high contrast mode, bars and tracks differ from their background, and o
   ];
   const backgrounds = await Promise.all([card, track, fill]);
   expect(new Set(backgrounds).size).toBe(3);
-  await expect(overloaded.locator("[class*=_fill_]")).toHaveCSS("background-image", /repeating-linear-gradient/);
+  const ink = await page.evaluate(() => getComputedStyle(document.body).color);
+  await expect.poll(() => backgroundOf(overloaded, "_face_")).toBe(ink);
+  expect(await backgroundOf(overloaded, "_fill_")).toBe(await card);
   const slider = page.locator("[data-region=dial]");
   expect(new Set(await Promise.all([backgroundOf(slider, "_track_"), backgroundOf(slider, "_fill_")])).size).toBe(2);
   expect(await backgroundOf(slider, "_track_")).not.toBe(await card);

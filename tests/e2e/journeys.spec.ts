@@ -65,7 +65,9 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
     }
     await inspector.getByRole("button", { name: "Workload", exact: true }).click();
     await inspector.getByLabel("Workload model").selectOption({ label: "Closed: users with think time" });
+    await inspector.getByRole("button", { name: "Close inspector" }).click();
     await expect(section.getByRole("textbox", { name: "Users of Users: writes" })).toHaveValue("100");
+    await section.getByRole("button", { name: "Settings of Users: writes" }).click();
     await inspector.getByRole("button", { name: "Remove journey" }).click();
     await expect(bar).toHaveCount(0);
   });

@@ -1,5 +1,5 @@
 import { linkedSystemsFile } from "../bench/support/linked-systems.ts";
-import { metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
+import { metricTile, openTab } from "./support/analysis-pane.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -24,13 +24,12 @@ test("a design with 1,000 components shows utilization first and computes the lo
     };
   });
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "large.plimsoll.json", linkedSystemsFile(1000));
   const slowExpect = expect.configure({ timeout: 60_000 });
   const maxThroughput = metricTile(page, "Max throughput");
-  await slowExpect(paneSection(page, "Bottlenecks").getByRole("listitem").first()).toContainText(/^api-199.*17%/);
-  await expect(maxThroughput).toContainText("Computing");
   await slowExpect(page.locator("#canvas-sentence-api-100")).toContainText("170 per second");
+  await expect(maxThroughput).toContainText("Computing");
   await page.evaluate(() => window.dispatchEvent(new Event("release")));
   await slowExpect(maxThroughput).toContainText(/\d req\/s/);
   await openTab(page, "Performance");

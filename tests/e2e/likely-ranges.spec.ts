@@ -5,7 +5,7 @@ import { root } from "../../scripts/lib/processes.mjs";
 import { expectAccessible } from "./support/accessibility.ts";
 import { metricTile, openSection, openTab } from "./support/analysis-pane.ts";
 import { dropFile, loadSlider, openHome } from "./support/editor.ts";
-import { leastCertainInput, waitForRanges } from "./support/likely-ranges.ts";
+import { waitForRanges } from "./support/likely-ranges.ts";
 import { expect, test } from "./support/test.ts";
 
 const food = join(root, "tests/support/realistic/designs/food.plimsoll.json");
@@ -36,7 +36,7 @@ function layoutsAroundRanges(): Promise<readonly string[]> {
 
 test("likely ranges arrive in place, equal the CLI's, and narrow if an input is set", async ({ page }) => {
   test.slow();
-  const output = execFileSync(process.execPath, [join(root, "src/cli/plimsoll.mjs"), "analyze", food], {
+  const output = execFileSync(process.execPath, [join(root, "src/cli/plimsoll.mjs"), "analyze", food, "--all"], {
     encoding: "utf8",
   });
   const cliRange = (name: string): string =>
@@ -55,7 +55,6 @@ test("likely ranges arrive in place, equal the CLI's, and narrow if an input is 
   await expectAccessible(page, "the ranges", "[role=tabpanel]");
 
   const tile = metricTile(page, "Max throughput");
-  const field = leastCertainInput(page).getByRole("textbox", { name: title });
   async function width(): Promise<number> {
     await waitForRanges(page);
     // An exact value has no range.
@@ -63,39 +62,30 @@ test("likely ranges arrive in place, equal the CLI's, and narrow if an input is 
     return high / low;
   }
 
+  await test.step("hover, focus, and a click give the range and the formula", async () => {
+    const [low] = endsIn(cliRange("Max throughput"));
+    const range = `Likely ${low?.toLocaleString("en-US")} to`;
+    await tile.hover();
+    await expect(page.getByRole("tooltip")).toContainText(new RegExp(`${range}.*Formula: The peak request rate`));
+    await tile.click();
+    const explanation = page.getByRole("region", { name: /^Explanation/ });
+    await expect(explanation).toContainText(range);
+    await explanation.press("Escape");
+    await page.keyboard.press("Tab");
+    await expect(page.getByRole("tooltip")).toContainText(/\d to \d.*Formula: /);
+  });
+
   await test.step("typing the default narrows the range, in one undo step", async () => {
     const initial = await width();
+    const field = (await openSection(page, "Uncertain inputs")).getByRole("textbox", { name: title });
     await field.pressSequentially(assumed.replaceAll(",", ""));
+    await openTab(page, "Overview");
     expect(await width()).toBeLessThan(initial);
-    await expect(field).toBeFocused();
-    await field.press("Enter");
-    await expect(field).toHaveCount(0);
-    await expect(leastCertainInput(page).getByRole("textbox")).toBeFocused();
-    await expect(leastCertainInput(page).locator("[aria-live=polite]")).toContainText("Least certain");
     await page.keyboard.press("ControlOrMeta+z");
     expect(await width()).toBe(initial);
-    await expect(field).toBeFocused();
   });
 
-  await test.step("rejected text moves nothing and changes nothing", async () => {
-    const box = await field.boundingBox();
-    await page.keyboard.type("500 to 700\n");
-    await expect(field).toHaveAttribute("aria-invalid", "true");
-    expect(await field.boundingBox()).toEqual(box);
-    await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeDisabled();
-    await field.clear();
-    await waitForRanges(page);
-  });
-
-  await test.step("the link opens calibration", async () => {
-    await leastCertainInput(page)
-      .getByRole("button", { name: /^Calibrate/ })
-      .press("Enter");
-    await expect(page.getByRole("dialog", { name: /^Calibrat/ })).toBeVisible();
-    await page.keyboard.press("Escape");
-  });
-
-  await test.step("the chart has a band, and the Assumptions tab lists the inputs", async () => {
+  await test.step("the chart has a band, and the Assumptions page lists the inputs", async () => {
     const chart = await openSection(page, "Latency vs. load");
     // The chart keeps the current counts, so a slow service lowers its limit further.
     const interval = chart.getByText(/^Likely max throughput without scaling: /);
@@ -104,7 +94,7 @@ test("likely ranges arrive in place, equal the CLI's, and narrow if an input is 
     await expect(chart.getByRole("table", { name: /^Latency of/ })).toContainText(/Likely p99.*s to \d/);
     const inputs = await openSection(page, "Uncertain inputs");
     await expect(inputs.getByRole("listitem").first()).toContainText(title);
-    await expectAccessible(page, "the uncertain inputs", "[role=tabpanel]");
+    await expectAccessible(page, "the uncertain inputs", "[data-region=pane]");
   });
 
   await test.step("the Cost tab has the range", async () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import { captureDownload } from "./support/editor.ts";
+import { captureDownload, clickMenuItem } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the model accuracy page lists each model's error, sorts by it, and downloads as Markdown", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("link", { name: "Model accuracy" }).click();
+  await clickMenuItem(page, "Model accuracy");
   await expect(page.getByRole("heading", { name: "Model accuracy", level: 1 })).toBeVisible();
   await expect(page).toHaveTitle(/^Model accuracy/);
   const stations = page.getByRole("group", { name: "Stations: error by model" });

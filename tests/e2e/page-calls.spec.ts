@@ -1,4 +1,4 @@
-import { paneSection } from "./support/analysis-pane.ts";
+import { openJourney } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
@@ -29,8 +29,7 @@ test("a page names its services, and loses its call to a deleted one", async ({ 
   await page.keyboard.press("ControlOrMeta+z");
   await expect(entry).toHaveAccessibleName(/ 20\s/);
   await page.keyboard.press("Escape");
-  const section = paneSection(page, "Journeys");
-  await section.getByRole("button", { name: "Page", exact: true }).click();
+  const section = await openJourney(page, "Page");
   await expect(section.getByText("News, Quote", { exact: true })).toBeVisible();
   await expect(page.getByLabel("Page is handled by")).toHaveCount(0);
 });
