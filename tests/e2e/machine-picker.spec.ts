@@ -72,5 +72,6 @@ test("choosing a machine takes three actions, and gives the capacity and cost th
     await expect(inspector).toContainText("Your capacity overrides the machine.");
     await inspector.getByRole("button", { name: "Use the machine's value" }).click();
     await expect(limit).toContainText("of 4 vCPUs");
+    await expect(machine).toBeFocused();
   });
 });

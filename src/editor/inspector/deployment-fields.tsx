@@ -120,9 +120,11 @@ export function OverrideNotice({ node, kind }: FieldProps): JSX.Element {
             <button
               type="button"
               className={styles["link"]}
+              // A field that loses the focus can move to Capacity, and push this button away in mid-click.
+              onMouseDown={(event) => event.preventDefault()}
               onClick={({ currentTarget }) => {
                 // The button is about to unmount, so move the focus to the machine picker.
-                currentTarget.closest("[tabindex]")?.querySelector<HTMLElement>("[aria-haspopup]")?.focus();
+                currentTarget.closest("div")?.parentElement?.querySelector<HTMLElement>("[aria-haspopup]")?.focus();
                 runOrNotify(`Use the machine's ${nouns} for ${name}`, clearMachineOverrides, { id });
               }}
             >

@@ -16,11 +16,11 @@ interface EdgeMetricListProps {
 /** Shows a connection's traffic, and the metrics of its connection pool, network link, and circuit breaker. */
 export function EdgeMetricList({ report, edgeName }: EdgeMetricListProps) {
   const metricIds = ["callsPerSecond", "unansweredPerSecond", "bytesPerSecond", "networkMs", "hitRatio"] as const;
-  const figures = metricIds.filter((metric) => report[metric] !== undefined);
+  const keys = metricIds.filter((metric) => report[metric] !== undefined);
   return (
     <>
       <dl className={styles["metrics"]}>
-        {metricEntries(edgeMetrics, report, edgeName, figures, (figure) => ({ of: "edge", id: report.id, figure }))}
+        {metricEntries(edgeMetrics, report, edgeName, keys, (key) => ({ of: "edge", id: report.id, figure: key }))}
       </dl>
       <ResourceMetricList report={report} edgeName={edgeName} resource="connections" title="Connection pool" />
       <ResourceMetricList report={report} edgeName={edgeName} resource="link" title="Network link" />
@@ -57,7 +57,7 @@ function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetri
         row,
         edgeName,
         metricIds,
-        (figure) => ({ of: resource, id: report.id, figure }),
+        (key) => ({ of: resource, id: report.id, figure: key }),
         row.saturated ? saturatedText : {},
       )}
     </MetricGroup>
@@ -74,7 +74,7 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
         circuitBreaker,
         edgeName,
         ["refusedShare", "rejectedPerSecond", "failureRatio", "meanClosedMs"],
-        (figure) => ({ of: "circuit-breaker", id, figure }),
+        (key) => ({ of: "circuit-breaker", id, figure: key }),
         circuitBreaker.refusedShare === 0 ? { meanClosedMs: "always" } : {},
       )}
     </MetricGroup>

@@ -70,12 +70,12 @@ function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   const { id, name = id } = node;
   const cache = useSession((state) => state.report?.nodes.find((report) => report.id === id)?.cache);
   if (cache === undefined) return null;
-  const figures = availableCacheMetrics(cache).map(([figure]) => figure);
+  const keys = availableCacheMetrics(cache).map(([key]) => key);
   return (
     <section className={styles["section"]}>
       <h4>Cached content</h4>
       <dl className={styles["metrics"]}>
-        {metricEntries(cacheMetrics, cache, name, figures, (figure) => ({ of: "cache", id, figure }))}
+        {metricEntries(cacheMetrics, cache, name, keys, (key) => ({ of: "cache", id, figure: key }))}
       </dl>
     </section>
   );

@@ -59,14 +59,14 @@ function renderOptionalMetrics(report: NodeReport, name: string): ReactNode {
   const skew = ["busiestOverMean"] as const;
   return (
     <>
-      {metricEntries(workloadMetrics, report, name, work, (figure) => ({ of: "work", id, figure }))}
+      {metricEntries(workloadMetrics, report, name, work, (key) => ({ of: "work", id, figure: key }))}
       {peakBacklog &&
-        metricEntries(peakBacklogMetrics, peakBacklog, name, peak, (figure) => ({ of: "peak-backlog", id, figure }))}
+        metricEntries(peakBacklogMetrics, peakBacklog, name, peak, (key) => ({ of: "peak-backlog", id, figure: key }))}
       {imbalance &&
-        metricEntries(imbalanceMetrics, imbalance, name, skew, (figure) => ({ of: "imbalance", id, figure }))}
+        metricEntries(imbalanceMetrics, imbalance, name, skew, (key) => ({ of: "imbalance", id, figure: key }))}
       {rateLimit &&
-        metricEntries(rateLimitMetrics, rateLimit, name, limit, (figure) => ({ of: "rate-limit", id, figure }))}
-      {metricEntries(retryMetrics, report, name, retries, (figure) => ({ of: "retries", id, figure }))}
+        metricEntries(rateLimitMetrics, rateLimit, name, limit, (key) => ({ of: "rate-limit", id, figure: key }))}
+      {metricEntries(retryMetrics, report, name, retries, (key) => ({ of: "retries", id, figure: key }))}
     </>
   );
 }
@@ -78,12 +78,12 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   if (report === undefined) return null;
   const hasCapacity = report.capacityPerSecond !== null;
   const metricIds = capacityMetricIds.filter((metric) => metric !== "instancesNeeded" || !isVendorScaled(node));
-  const figures = hasCapacity ? metricIds : basicMetricIds;
+  const keys = hasCapacity ? metricIds : basicMetricIds;
   return (
     <section className={styles["section"]}>
       <h4>{title ?? `Steady state at ${formatMultiple(load)} load`}</h4>
       <dl className={styles["metrics"]}>
-        {metricEntries(nodeMetrics, report, name, figures, (figure) => ({ of: "node", id, figure }))}
+        {metricEntries(nodeMetrics, report, name, keys, (key) => ({ of: "node", id, figure: key }))}
         {renderOptionalMetrics(report, name)}
       </dl>
       <PriorityAndQuotaMetrics report={report} />
@@ -102,12 +102,12 @@ function PriorityAndQuotaMetrics({ report: { id, priorities = [], quotas = [] } 
 function PriorityMetricList({ id, row }: { readonly id: string; readonly row: PriorityReport }) {
   const { priority } = row;
   const name = `${priority} priority`;
-  const figures = ["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const;
+  const keys = ["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const;
   return (
     <>
       <h4>{capitalize(name)}</h4>
       <dl className={styles["metrics"]}>
-        {metricEntries(priorityMetrics, row, name, figures, (figure) => ({ of: "priority", id, priority, figure }))}
+        {metricEntries(priorityMetrics, row, name, keys, (key) => ({ of: "priority", id, priority, figure: key }))}
       </dl>
     </>
   );
@@ -115,13 +115,13 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
 
 function QuotaMetricList({ id, row }: { readonly id: string; readonly row: QuotaReport }) {
   const { journey } = row;
-  const figures = ["refusedShare", "refusedPerSecond", "usersOver"] as const;
+  const keys = ["refusedShare", "refusedPerSecond", "usersOver"] as const;
   const name = useSession(({ design }) => journeyName(design, journey));
   return (
     <>
       <h4>Per-user rate limit for {name}</h4>
       <dl className={styles["metrics"]}>
-        {metricEntries(quotaMetrics, row, name, figures, (figure) => ({ of: "quota", id, journey, figure }))}
+        {metricEntries(quotaMetrics, row, name, keys, (key) => ({ of: "quota", id, journey, figure: key }))}
       </dl>
     </>
   );

@@ -13,22 +13,22 @@ import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
  * @param subject The name of the metrics' subject, such as "Redirect API".
  * @param texts Replacements for some numbers, such as "saturated".
  */
-export function metricEntries<Row, Figure extends string>(
-  definitions: Readonly<Record<NoInfer<Figure>, DisplayMetric<NoInfer<Row>>>>,
+export function metricEntries<Row, Key extends string>(
+  definitions: Readonly<Record<NoInfer<Key>, DisplayMetric<NoInfer<Row>>>>,
   row: Row,
   subject: string,
-  figures: readonly Figure[],
-  referenceTo: (figure: Figure) => MetricReference,
-  texts?: Partial<Record<NoInfer<Figure>, string>>,
+  keys: readonly Key[],
+  referenceTo: (key: Key) => MetricReference,
+  texts?: Partial<Record<NoInfer<Key>, string>>,
 ): ReactNode {
-  return figures.map((figure) => {
-    const heading = metricHeading(definitions[figure]);
+  return keys.map((key) => {
+    const heading = metricHeading(definitions[key]);
     return (
-      <div key={figure}>
+      <div key={key}>
         <dt>{heading}</dt>
         <dd>
-          <MetricLink metric={referenceTo(figure)} label={`${heading.toLowerCase()} of ${subject}`}>
-            {texts?.[figure] ?? formatMetricCompact(definitions[figure], row)}
+          <MetricLink metric={referenceTo(key)} label={`${heading.toLowerCase()} of ${subject}`}>
+            {texts?.[key] ?? formatMetricCompact(definitions[key], row)}
           </MetricLink>
         </dd>
       </div>
