@@ -66,9 +66,9 @@ test("a user can open a template, scale its bottleneck, and export it with only 
 
   await test.step("undo and redo the instance change", async () => {
     await page.keyboard.press("Control+Z");
-    await expect(instances).toHaveValue(String(count));
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`, ${count} × `));
     await page.keyboard.press("Control+Shift+Z");
-    await expect(instances).toHaveValue(String(2 * count));
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`, ${2 * count} × `));
     await expect(savedIndicator(page)).toBeVisible();
   });
 

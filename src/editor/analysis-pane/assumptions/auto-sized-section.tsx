@@ -24,6 +24,8 @@ interface AutoSizedProps {
 export function AutoSizedSection({ design, components }: AutoSizedProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
+  const { rows: page, more } = usePagedRows(components, 6);
+  const { rows, listProps } = useRowsWhileEditing(page);
   const pinAll = (
     <PaneLink
       onClick={({ currentTarget }) => {
@@ -42,24 +44,13 @@ export function AutoSizedSection({ design, components }: AutoSizedProps) {
           ? "No component is auto-sized."
           : "Sized for 70% utilization at peak, and to survive an instance failure."}
       </PaneNote>
-      <AutoSizedList design={design} components={components} />
-    </PaneSection>
-  );
-}
-
-export function AutoSizedList({ design, components }: AutoSizedProps) {
-  const { rows: page, more } = usePagedRows(components, 6);
-  const { rows, listProps } = useRowsWhileEditing(page);
-  if (rows.length === 0) return null;
-  return (
-    <>
       <ul className={styles["counts"]} {...listProps}>
         {rows.map((component) => (
           <CountRow key={component.key} design={design} component={component} />
         ))}
       </ul>
       {more}
-    </>
+    </PaneSection>
   );
 }
 

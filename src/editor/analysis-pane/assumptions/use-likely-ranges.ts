@@ -1,15 +1,23 @@
-import { useCallback } from "react";
+import { useEffect } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
 import { currentLikelyRanges, queryFor } from "#src/editor/session/background-analyses.ts";
-import type { Session, SessionState } from "#src/editor/session/session.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { useAnalysisAfterEdits } from "./use-analysis-after-edits.ts";
+
+/** Returns the report once the user has paused and the main analysis has ended. */
+function settledReport(state: SessionState): AnalysisReport | null {
+  const { report, reportRevision, modelRevision, load, pendingRiskChecks, isRefining, isEditing } = state;
+  const isCurrent = report?.load === load && reportRevision === modelRevision;
+  return isCurrent && pendingRiskChecks === 0 && !isRefining && !isEditing ? report : null;
+}
 
 /** Returns the ranges of the metrics on screen, or null until they arrive. Computes them while the caller is mounted. */
 export function useLikelyRanges(): LikelyRanges | null {
+  const session = useSessionCommands();
   const likely = useSession(currentLikelyRanges);
   const question = useSession((state) => state.likely.result?.question);
   const hasMetrics = useSession(({ design }) => hasTraffic(design));
@@ -23,17 +31,14 @@ export function useLikelyRanges(): LikelyRanges | null {
     likely?.journeys.some((journey) => journey.id === id && journey.band !== undefined) === true ||
     (question?.type === "likely" && question.journeys.includes(id));
   const isNeeded = likely === null || (likely.note === undefined && ![selected, explained].every(isCovered));
+  const shown = useSession((state) => (hasMetrics && isNeeded ? settledReport(state) : null));
   // biome-ignore lint/correctness/useExhaustiveDependencies: if the run in progress wasn't enough, start another after it.
-  const start = useCallback(
-    (session: Session): void => {
-      const state = session.store.getState();
-      const journeys = [selected, explained].filter((id) => id !== null);
-      if (state.likely.progress === null)
-        session.startBackgroundAnalysis({ ...queryFor("likely", state), shown: state.report, journeys });
-    },
-    [selected, explained, question],
-  );
-  useAnalysisAfterEdits(hasMetrics && isNeeded, start);
+  useEffect(() => {
+    const state = session.store.getState();
+    const journeys = [selected, explained].filter((id) => id !== null);
+    if (shown !== null && state.likely.progress === null)
+      session.startBackgroundAnalysis({ ...queryFor("likely", state), shown, journeys });
+  }, [session, shown, selected, explained, question]);
   return likely;
 }
 
