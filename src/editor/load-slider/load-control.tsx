@@ -29,6 +29,8 @@ import styles from "./load-control.module.css";
 /** In multiples of the peak load. */
 const defaultRange: SliderRange = { min: 0.1, max: 100, scale: "log" };
 
+const roundRate = (rate: number): number => (rate < 100 ? roundToDigits(rate, 3) : Math.round(rate));
+
 /** Prefers the design's rate, because the analysis lags behind an edit. Only the analysis knows the rate of users. */
 function selectPeakRate({ headline, design, whatIfEffects }: SessionState): number {
   const needsAnalysis = totalUserCount(design) > 0 || whatIfEffects.length > 0;
@@ -52,8 +54,8 @@ export function LoadControl(): ReactNode {
   const load = (plan && planLoad) ?? sessionLoad;
   const limit = plan === null ? maxLoad : null;
   const isOver = limit !== null && load > limit;
-  const rateAt = (multiple: number): number => roundToDigits(multiple * peakRate, 6);
-  const formatRate = (multiple: number): string => formatNumber(rateAt(multiple), { digits: 6 });
+  const rateAt = (multiple: number): number => roundRate(multiple * peakRate);
+  const formatRate = (multiple: number): string => formatNumber(rateAt(multiple), { digits: 12 });
   const percent = (multiple: number): string => `${positionOf(multiple, range) * 100}%`;
   const preview = (next: number): void => (plan === null ? session.setLoad(next) : previewLoad(session, next));
   // biome-ignore lint/correctness/useExhaustiveDependencies: Rejected text is outdated once the load changes.

@@ -150,7 +150,8 @@ function focusNextRegion(step: 1 | -1): void {
   for (let moved = 1; moved <= regions.length; moved += 1) {
     const region = regions[(from + step * moved + 2 * regions.length) % regions.length];
     const target = focusTargetIn(document.querySelector(`[data-region="${region}"]`));
-    if (target === null) continue;
+    // The inspector is inside the pane's region.
+    if (target === null || target.closest("[data-region]")?.getAttribute("data-region") !== region) continue;
     target.focus();
     return;
   }
