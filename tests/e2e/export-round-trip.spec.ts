@@ -7,6 +7,7 @@ import {
   openTemplate,
   renameDesign,
   runCommand,
+  runCommandWhenAnalyzed,
   savedIndicator,
   storedDesign,
   storedDesigns,
@@ -25,8 +26,7 @@ test("every export embeds the design and reopens as an identical new one", async
   const original = await storedDesign(page, "Taken away");
   for (const [index, { form: format, command, name }] of formats.entries()) {
     await test.step(format, async () => {
-      await expect(page.getByRole("heading", { name: "Other risks" })).toBeVisible();
-      const file = await captureDownload(page, () => runCommand(page, command));
+      const file = await captureDownload(page, () => runCommandWhenAnalyzed(page, command));
       expect(file.name).toBe(name);
       if (format === "design file") expect(file.bytes.toString()).toBe(original.text);
 

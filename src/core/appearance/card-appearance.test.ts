@@ -151,7 +151,7 @@ describe("metrics", () => {
   test.each([
     [8, 8],
     [100, 16],
-  ])("a database with %i shards has %i bars, and the hot shard's is the fullest", (shards, barCount) => {
+  ])("a database with %i shards has %i bars, and the hot shard's is the longest", (shards, barCount) => {
     const database = (settings: Settings) => ({ id: "db", kind: "relational-database", settings });
     const [, hot] = cardsOf(4000, database({ shards, hotShardShare: 0.5 }));
     const [first, ...others] = hot?.shardBars ?? [];
