@@ -26,7 +26,8 @@ test("every export embeds the design and reopens as an identical new one", async
   const original = await storedDesign(page, "Taken away");
   for (const [index, { form: format, command, name }] of formats.entries()) {
     await test.step(format, async () => {
-      const file = await captureDownload(page, () => runCommandWhenAnalyzed(page, command));
+      const run = format === "report" ? runCommandWhenAnalyzed : runCommand;
+      const file = await captureDownload(page, () => run(page, command));
       expect(file.name).toBe(name);
       if (format === "design file") expect(file.bytes.toString()).toBe(original.text);
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
+import { journeyRow } from "./support/analysis-pane.ts";
 import { boxOf } from "./support/canvas.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { button, goToPhase, quickAdd, region, startInterview } from "./support/interview.ts";
@@ -20,7 +21,7 @@ async function openCheckout(page: Page): Promise<void> {
     "food.plimsoll.json",
     readFileSync(new URL("../support/realistic/food-guessed.plimsoll.json", import.meta.url)),
   );
-  await button(page, "Checkout").press("Enter");
+  await journeyRow(page, "Checkout").press("Enter");
   await page.getByRole("combobox", { name: "Checkout is handled by" }).selectOption({ label: "Order service" });
   await expect(componentNode(page, "Stripe")).toHaveAccessibleName(/ 60 per second/);
 }
@@ -50,7 +51,7 @@ test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
   await expect(page.getByRole("radio", { name: "Diagram" })).toBeChecked();
   await press(page, "Escape");
   await expect(region(page, "Selected journey")).toBeHidden();
-  await expect(button(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
+  await expect(journeyRow(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
 });
 
 test("creates a call's target in one undo step, and shrinks to fit it", async ({ page }) => {
