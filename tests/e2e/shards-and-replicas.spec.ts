@@ -117,6 +117,7 @@ test("offers to add a nearby or connected shard or replica to the database", asy
     await expect(componentNodes(page)).toHaveCount(5);
     await inspectorPane(page).getByRole("button", { name: "Make this a replica of Orders DB" }).click();
     await expect(inspectorPane(page).getByRole("textbox", { name: "Replicas", exact: true })).toHaveValue("1");
+    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
     await expect(componentNodes(page)).toHaveCount(4);
   });
 });

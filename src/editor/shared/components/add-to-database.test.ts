@@ -12,8 +12,8 @@ test("a shard or replica increments the database's setting", () => {
   });
 });
 
-test("the first replica serves reads unless the user has routed them", () => {
-  expect(databaseAddition(database({}), "read-replica")?.settings["readFrom"]).toBe("replicas");
+test("the first replica shares the reads unless the user has routed them", () => {
+  expect(databaseAddition(database({}), "read-replica")?.settings["readFrom"]).toBe("both");
   expect(databaseAddition(database({ readFrom: "primary" }), "read-replica")?.settings["readFrom"]).toBe("primary");
 });
 

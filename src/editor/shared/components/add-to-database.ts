@@ -30,8 +30,8 @@ export function databaseAddition(node: DesignNode | undefined, kind: string | un
   return {
     label: `Add a ${addition.noun} to ${target}${recordName(node)}`,
     settings: {
-      // Like a drawn replica, the first one serves reads unless the user has routed them.
-      ...(isReplica && !settings[field.name] && { readFrom: userSettings(node)["readFrom"] ?? "replicas" }),
+      // The first replica shares the reads with the primary, unless the user has routed them.
+      ...(isReplica && !settings[field.name] && { readFrom: userSettings(node)["readFrom"] ?? "both" }),
       [field.name]: Number(settings[field.name] ?? field.defaultValue) + 1,
     },
   };

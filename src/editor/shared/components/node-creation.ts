@@ -5,8 +5,7 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from "#src/core/design/document.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
-import { roundPoint } from "#src/core/design/geometry/box.ts";
+import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
@@ -70,10 +69,7 @@ export function hasDefaultName(design: Design, id: string): boolean {
   return name === undefined || name.replace(/ \d+$/, "") === componentTitle({ kind });
 }
 
-/**
- * Returns the selected node if it can be a caller. Returns null for an annotation, a group, or an empty or multiple
- * selection.
- */
+/** Returns the only selected component, or null. An annotation or a group can't be a caller. */
 export function selectedCaller({
   design,
   selectedNodes,

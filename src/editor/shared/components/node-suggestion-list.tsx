@@ -1,6 +1,6 @@
 import { Command } from "cmdk";
 import { Ellipsis } from "lucide-react";
-import { type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useLayoutEffect, useRef, useState } from "react";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { kindIcons } from "../kind-assets.ts";
@@ -61,9 +61,7 @@ export function NodeSuggestionList({ heading, find, onHighlight, onSelect }: Nod
       />
       <Command.List className={styles["list"]} label={heading}>
         <Command.Group heading={isShort ? heading : undefined}>
-          {choices.map((choice) => (
-            <SuggestionItem key={choice.key} choice={choice} onSelect={onSelect} />
-          ))}
+          {choices.map((choice) => renderItem(choice, onSelect))}
           {isShort ? (
             <Command.Item value={showAllKey} className={styles["item"]} onSelect={() => setShowsAll(true)}>
               <span className={styles["icon"]}>
@@ -78,16 +76,10 @@ export function NodeSuggestionList({ heading, find, onHighlight, onSelect }: Nod
   );
 }
 
-function SuggestionItem({
-  choice,
-  onSelect,
-}: {
-  readonly choice: NodeSuggestion;
-  readonly onSelect: (choice: NodeSuggestion) => void;
-}) {
+function renderItem(choice: NodeSuggestion, onSelect: (choice: NodeSuggestion) => void): ReactElement {
   const Icon = kindIcons.get(choice.kind);
   return (
-    <Command.Item value={choice.key} className={styles["item"]} onSelect={() => onSelect(choice)}>
+    <Command.Item key={choice.key} value={choice.key} className={styles["item"]} onSelect={() => onSelect(choice)}>
       <span className={styles["icon"]}>{Icon === undefined ? null : <Icon size={16} />}</span>
       <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
       {choice.hint === "" ? null : <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>}

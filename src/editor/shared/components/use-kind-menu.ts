@@ -22,8 +22,7 @@ export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntr
       disabledReason: outcome.ok ? undefined : outcome.problem.message,
       onSelect: () => {
         const label = `Change ${recordName(node)} to ${kind.title}`;
-        const error = session.run(label, changeComponentType, { id: node.id, kind: kind.id });
-        if (error !== null) session.notify("problem", error);
+        session.runOrNotify(label, changeComponentType, { id: node.id, kind: kind.id });
       },
     };
     appendTo(byCategory, kind.category, entry);

@@ -85,6 +85,12 @@ const pairs: readonly (readonly [label: string, condition: Test, passing: string
     "web 100/s -> worker",
   ],
   [
+    "replicas that share the reads",
+    { type: "setting", parts: ["@database"], setting: "readFrom", is: "replicas" },
+    "web 100/s -> api -> postgres (replicasPerShard: 1, readFrom: both)",
+    "web 100/s -> api -> postgres (replicasPerShard: 1, readFrom: primary)",
+  ],
+  [
     "a setting",
     { type: "setting", parts: ["service"], setting: "instances", is: 3 },
     "web 100/s -> api x3",

@@ -104,7 +104,11 @@ export function findUnconnectedJourney(analyzed: AnalyzedDesign): string | null 
 
 function checkSetting({ parts, setting, is }: TestOfType<"setting">, analyzed: AnalyzedDesign): CheckResult {
   const matches = matchNodes(analyzed, parts);
-  const holds = matches.every(({ kind, settings = {} }) => catalog.get(kind)?.resolve(settings)[setting] === is);
+  // Replicas also serve reads if they share them with the primary.
+  const valid: readonly unknown[] = setting === "readFrom" && is === "replicas" ? [is, "both"] : [is];
+  const holds = matches.every(({ kind, settings = {} }) =>
+    valid.includes(catalog.get(kind)?.resolve(settings)[setting]),
+  );
   const at = idsOf(matches);
   if (matches.length === 0) return { holds: false, at, found: "The design has no matching component" };
   return { holds, at, found: `The setting ${holds ? "has" : "doesn't have"} the required value` };
