@@ -1,5 +1,5 @@
 import { findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
-import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
+import type { AnswerResult, AnswerSyntax, Question } from "#src/core/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
@@ -12,11 +12,12 @@ function withAnswer(design: Design, text: string): Design | null {
   return edited.ok ? finishEdit(design, edited.value) : null;
 }
 
-export function questionsOf(state: SolvedState, inputs: readonly RankedInput[]): readonly Question[] {
-  return findQuestions(state, inputs, {
+export function questionsOf(state: SolvedState, inputs: readonly RankedInput[], keptId?: string): readonly Question[] {
+  const syntax: AnswerSyntax = {
     write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
     apply: (text) => withAnswer(state.design, text),
-  });
+  };
+  return findQuestions(state, inputs, syntax, keptId);
 }
 
 /** Returns the result of a typed answer, with the traffic of these connections. Null if it doesn't apply. */

@@ -47,6 +47,9 @@ export const undimmedComparisonSlice = defineSlice<CanvasComparison | null>(() =
 /** IDs of the items to outline while two versions are compared. Setting a new array scrolls them into view. */
 export const comparisonFocusSlice = defineSlice<readonly string[]>(() => []);
 
+/** Setting a new array of IDs scrolls those items into view. */
+export const revealedSlice = defineSlice<readonly string[]>(() => []);
+
 /** The node IDs that each `useOutline` caller wants outlined. The canvas shows only the last caller's list. */
 export const outlinesSlice = defineSlice<readonly (readonly string[])[]>(() => []);
 

@@ -126,7 +126,7 @@ function capacityCandidate(
   const node = maxBy(withReplicaLoads(report.nodes), (each) => (each.autoSized ? -1 : each.demandUtilization));
   const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed;
   const [analyzed, work] = [analysis.compiled.resolved.nodeById.get(id), itemById(report.nodes, id)?.work];
-  if (!isOpen || !analyzed || node?.id !== id || node.autoSized) return null;
+  if (!isOpen || !analyzed) return null;
   const option = (each: number): Option =>
     settingsOption(
       id,
@@ -145,7 +145,7 @@ function capacityCandidate(
     },
     options: [value, ...range.map((each) => roundToDigits(each, 2))].map(option),
     // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
-    doubt: 0.3,
+    doubt: node?.id === id && !node.autoSized ? 0.3 : 0,
     impact: 1 - range[0] / value,
   };
 }

@@ -29,31 +29,29 @@ const maxTrafficRows = 3;
  * Finds the open decisions that matter most, with the result of each answer. Candidates are ranked by estimates, and
  * only the best are solved. Each answer is solved from its text, so applying the text gives that result.
  * @param inputs the most uncertain inputs, from the likely ranges
+ * @param keptId the question on screen, which comes first while it's open, however little it matters
  */
 export function findQuestions(
   state: SolvedState,
   inputs: readonly RankedInput[],
   syntax: AnswerSyntax,
+  keptId?: string,
 ): readonly Question[] {
   const budget = trialBudget(state, maxVariants, 2);
   // A question has at least two answers.
   if (budget.remaining < 2) return [];
   const estimator = new ImpactEstimator(state);
-  const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
-    .filter(({ impact, doubt }) => impact >= minImpact && doubt > 0)
-    .sort(descending(priorityOf));
+  const matters = ({ id, impact, doubt }: Candidate): boolean => id === keptId || (impact >= minImpact && doubt > 0);
+  // A long chain adds up to more than 100%, but it's still one decision.
+  const priorityOf = ({ id, impact, doubt }: Candidate): number => (id === keptId ? 2 : doubt * Math.min(1, impact));
+  const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)];
   const found: (Candidate & { readonly solved: Question })[] = [];
-  for (const candidate of candidates) {
+  for (const candidate of candidates.filter(matters).sort(descending(priorityOf))) {
     if (found.length === maxQuestions || !budget.take(candidate.options.length)) break;
     const result = solveCandidate(state, estimator, syntax, candidate);
-    if (result !== null && result.impact >= minImpact) found.push({ ...candidate, ...result });
+    if (result !== null && matters({ ...candidate, ...result })) found.push({ ...candidate, ...result });
   }
   return found.sort(descending(priorityOf)).map(({ solved }) => solved);
-}
-
-function priorityOf({ doubt, impact }: Candidate): number {
-  // A long chain adds up to more than 100%, but it's still one decision.
-  return doubt * Math.min(1, impact);
 }
 
 /** Returns null if text can't state the assumed answer without changing the results. */
@@ -64,12 +62,7 @@ function solveCandidate(
   { options, doubt: _doubt, impact: _impact, ...about }: Candidate,
 ): { readonly solved: Question; readonly impact: number } | null {
   const { report } = state;
-  const base = {
-    passed: report.verdict.passed,
-    limit: maxThroughputOf(report),
-    cost: report.cost.monthlyTotal,
-    rates: estimator.rates,
-  };
+  const base = { ...estimator.base, passed: report.verdict.passed, limit: maxThroughputOf(report) };
   const answers: { label: string; text: string; outlook: Outlook }[] = [];
   for (const { label, statement } of options) {
     const text = syntax.write(statement, false);

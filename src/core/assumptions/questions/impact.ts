@@ -59,34 +59,30 @@ function quickOutlook(loads: readonly NodeLoad[], cost: number | null, rates: Ra
 
 /** Compares variants of a design with it, without computing any latency. */
 export class ImpactEstimator {
-  readonly rates: Rates;
   readonly #state: SolvedState;
-  readonly #base: Outlook;
+  readonly base: Outlook;
 
   constructor(state: SolvedState) {
     const { nodes, edges, cost } = state.report;
     this.#state = state;
-    this.rates = new Map(edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
-    this.#base = quickOutlook(nodes, cost.monthlyTotal, this.rates);
+    const rates = new Map(edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
+    this.base = quickOutlook(nodes, cost.monthlyTotal, rates);
   }
 
   rateOf(edge: string): number {
-    return this.rates.get(edge) ?? 0;
+    return this.base.rates.get(edge) ?? 0;
   }
 
   ofVariant(variant: Variant): number {
-    return impactOf(
-      this.#state,
-      this.#base,
-      quickOutlook(variant.loads(), variant.cost().monthlyTotal, ratesOf(variant)),
-    );
+    const outlook = quickOutlook(variant.loads(), variant.cost().monthlyTotal, ratesOf(variant));
+    return impactOf(this.#state, this.base, outlook);
   }
 
   /** Estimates the impact of new rates on some connections without a solve, by scaling all that's downstream. */
   ofRates(changed: Iterable<readonly [edge: string, rate: number]>): number {
     const { design, report } = this.#state;
     const nodes = indexById(report.nodes);
-    const [rates, growth] = [new Map(this.rates), new Map<string, number>()];
+    const [rates, growth] = [new Map(this.base.rates), new Map<string, number>()];
     const spread = (edge: string, extra: number, seen: Set<string>): void => {
       const node = nodes.get(design.edges.get(edge)?.target ?? "");
       if (seen.has(edge) || node === undefined) return;
@@ -104,6 +100,6 @@ export class ImpactEstimator {
       demandUtilization: node.demandUtilization * (node.autoSized ? 1 : 1 + growthOf(node)),
     }));
     const extraCost = sumBy(report.nodes, (node) => (node.monthlyCost ?? 0) * growthOf(node));
-    return impactOf(this.#state, this.#base, quickOutlook(loads, (this.#base.cost ?? 0) + extraCost, rates));
+    return impactOf(this.#state, this.base, quickOutlook(loads, (this.base.cost ?? 0) + extraCost, rates));
   }
 }

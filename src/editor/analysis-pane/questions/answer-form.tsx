@@ -1,10 +1,11 @@
-import { type FormEvent, type ReactElement, useMemo, useState } from "react";
+import { type FormEvent, type ReactElement, useEffect, useState } from "react";
 import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
 import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
-import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { revealedSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -19,13 +20,14 @@ interface AnswerFormProps {
   readonly question: Question;
   /** False while the answers are those of an earlier design or load. */
   readonly isCurrent: boolean;
+  readonly canConfirm: boolean;
   readonly onConfirm: () => void;
   readonly onSkip: () => void;
 }
 
 const otherIndex = -1;
 
-export function AnswerForm({ question, isCurrent, onConfirm, onSkip }: AnswerFormProps): ReactElement {
+export function AnswerForm({ question, isCurrent, canConfirm, onConfirm, onSkip }: AnswerFormProps): ReactElement {
   const { type, nodes, edges, answers, other } = question;
   const session = useSessionCommands();
   const design = useDesign();
@@ -35,7 +37,9 @@ export function AnswerForm({ question, isCurrent, onConfirm, onSkip }: AnswerFor
   const [chosen, setChosen] = useState(0);
   const [typed, setTyped] = useState("");
   const [error, setError] = useState<string>();
-  useOutline(useMemo(() => [...nodes, ...edges], [nodes, edges]));
+  const [subjects] = useState([...nodes, ...edges]);
+  useOutline(subjects);
+  useEffect(() => uiStore(session).set(revealedSlice, subjects), [session, subjects]);
   const metric = headline && movedMetric(design, headline, question);
   const statement = other && readOtherAnswer(other, typed);
   const otherText = statement?.ok ? writeStatement(design, statement.value, false) : "";
@@ -51,11 +55,12 @@ export function AnswerForm({ question, isCurrent, onConfirm, onSkip }: AnswerFor
   }
 
   function renderResult(result: AnswerResult | null | undefined): ReactElement | string {
-    if (result === undefined || metric === null || !isCurrent) return "…";
+    if (result === undefined || metric === null) return "…";
     if (result === null) return NO_VALUE;
+    const isWorse = !result.passed && (otherResult?.passed || answers.some((each) => each.result.passed));
     return (
       <>
-        {metric.format(metric.read(result))} {result.passed || <strong>Fails at this load</strong>}
+        {metric.format(metric.read(result))} {isWorse && <strong>Fails at this load</strong>}
       </>
     );
   }
@@ -70,14 +75,14 @@ export function AnswerForm({ question, isCurrent, onConfirm, onSkip }: AnswerFor
     <form className={styles["form"]} aria-label={question.question} onSubmit={confirm}>
       <p>{isolateRtl(question.reason)}</p>
       <fieldset aria-busy={!isCurrent}>
-        <legend>{metric?.title}</legend>
+        <legend>{metric && `${metric.title} with each answer`}</legend>
         {answers.map(({ label, isAssumed, text, result }, index) => (
           <label key={text} className={styles["answer"]}>
             <input {...radioProps(index)} />
             <b>
               {isolateRtl(label)} {isAssumed && <small>Assumed</small>}
             </b>
-            <span>{renderResult(result)}</span>
+            <span>{renderResult(isCurrent ? result : undefined)}</span>
           </label>
         ))}
         {other === undefined ? (
@@ -112,7 +117,7 @@ export function AnswerForm({ question, isCurrent, onConfirm, onSkip }: AnswerFor
         )}
       </fieldset>
       <div className={styles["actions"]}>
-        <Button type="submit" variant="primary" disabled={isReadOnly || !isCurrent}>
+        <Button type="submit" variant="primary" disabled={isReadOnly || !canConfirm}>
           Confirm
         </Button>
         <Button onClick={onSkip}>Skip</Button>

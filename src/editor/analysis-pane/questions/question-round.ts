@@ -8,11 +8,13 @@ export interface Round {
   readonly skippedIds: readonly string[];
   /** The order that the user has already seen. */
   readonly orderIds: readonly string[];
+  /** An answer outdates only the other questions' results. Any other edit can also outdate their answers. */
+  readonly answeredRevision?: number;
 }
 
 export const newRound: Round = { done: [], skippedIds: [], orderIds: [] };
 
-interface Progress {
+export interface Progress {
   readonly doneCount: number;
   readonly remaining: readonly Question[];
   /** Whether there are questions for another round. */

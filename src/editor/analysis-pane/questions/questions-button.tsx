@@ -8,18 +8,19 @@ import { useQuestions } from "./use-questions.ts";
 
 export function QuestionsButton(): ReactElement {
   const session = useSessionCommands();
-  const { questions, status } = useQuestions();
+  const { remaining, status } = useQuestions();
   return (
     <div className={styles["entry"]} aria-busy={status === "pending"}>
-      {questions.length === 0 ? (
+      {remaining.length === 0 ? (
         <PaneLink onClick={() => session.showPage("assumptions")}>All assumptions</PaneLink>
       ) : (
         <button type="button" className={styles["open"]} onClick={() => session.showPage("questions")}>
           <CircleHelp size={16} />
-          <span>{formatQuantity(questions.length, "question")} could change this answer</span>
+          <span>{formatQuantity(remaining.length, "question")} could change this answer</span>
           <ChevronRight size={16} />
         </button>
       )}
+      {remaining.length === 0 && status === "pending" && <span>Checking for questions…</span>}
     </div>
   );
 }

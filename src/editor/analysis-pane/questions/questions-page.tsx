@@ -2,12 +2,12 @@ import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { Question } from "#src/core/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneLink } from "../pane-text.tsx";
 import { AnswerForm } from "./answer-form.tsx";
-import { newRound, progressOf, type Round } from "./question-round.ts";
+import { newRound, type Round } from "./question-round.ts";
 import styles from "./questions.module.css";
 import { useQuestions } from "./use-questions.ts";
 
@@ -20,9 +20,9 @@ const emptyTitles = {
 
 export function QuestionsPage(): ReactElement {
   const session = useSessionCommands();
-  const { questions, status } = useQuestions();
   const [round, setRound] = useState(newRound);
-  const { doneCount, remaining, hasMore } = progressOf(round, questions);
+  const { doneCount, remaining, hasMore, status } = useQuestions(round);
+  const isJustAnswered = useSession(({ modelRevision }) => modelRevision === round.answeredRevision);
   const [question, ...next] = remaining;
   const heading = useRef<HTMLHeadingElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another question removes the focused control.
@@ -30,8 +30,8 @@ export function QuestionsPage(): ReactElement {
     if (document.activeElement === document.body) heading.current?.focus();
   }, [question?.id]);
   const update = (change: Partial<Round>): void => setRound({ ...round, ...change });
-  const leave = (left: Question, skippedIds = round.skippedIds): void =>
-    update({ done: [...round.done, left], skippedIds, orderIds: [...round.orderIds, ...idsOf(remaining)] });
+  const leave = (left: Question, change: Partial<Round>): void =>
+    update({ done: [...round.done, left], orderIds: idsOf([...round.done, ...remaining]), ...change });
   const showOverview = (): void => session.showPage("overview");
   const offersMore = hasMore && status === "current";
   return (
@@ -57,8 +57,9 @@ export function QuestionsPage(): ReactElement {
             key={question.id}
             question={question}
             isCurrent={status === "current"}
-            onConfirm={() => leave(question)}
-            onSkip={() => leave(question, [...round.skippedIds, question.id])}
+            canConfirm={status === "current" || isJustAnswered}
+            onConfirm={() => leave(question, { answeredRevision: session.store.getState().modelRevision })}
+            onSkip={() => leave(question, { skippedIds: [...round.skippedIds, question.id] })}
           />
         )}
         {next.length > 0 && (

@@ -1,18 +1,22 @@
 import { useEffect } from "react";
 import { createStore, type StoreApi, useStore } from "zustand";
+import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import type { CanvasTools } from "../canvas-context.ts";
 import { findBestFitArea, withCardOverhang } from "../fit-area.ts";
-import { boundsOfItems } from "../reveal-items.ts";
+import { boundsOfItems, revealItems } from "../reveal-items.ts";
 import { fitDiagram } from "../use-auto-fit.ts";
 
 /** A faster layout shows no progress, which would only flicker. */
 const progressDelayMs = 200;
 
-/** Connects auto layout to the canvas: measures the free area, shows the progress, and reveals the result. */
+/** Connects auto layout and the panes to the viewport: measures the free area, shows progress, and reveals items. */
 export function useLayoutView(tools: CanvasTools): void {
   const showToast = useToast();
+  const revealed = useUi(revealedSlice);
+  useEffect(() => revealItems(tools, revealed), [tools, revealed]);
   useEffect(() => {
     const { session, view } = tools;
     session.setLayoutView({
