@@ -171,6 +171,7 @@ describe("in a simulation", () => {
   test.each<[Partial<LiveNode>, string]>([
     [{}, "2 instances | 120 req/s | 60% util"],
     [{ errorRate: 0.66 }, "2 instances | 120 req/s | 66% errors"],
+    [{ errorRate: 0.99937 }, "2 instances | 120 req/s | 100% errors"],
     [{ errorRate: 0.66, offeredUtilization: 2.98 }, "2 instances | 120 req/s | 298% util | Overloaded"],
     [{ instancesUp: 1, instancesDown: 1 }, "1 of 2 up | 120 req/s | 60% util"],
     [{ isDown: true, downForSeconds: 28, instancesDown: 2 }, "Down for 28 s | 0 req/s | 0 of 2 up | Down"],

@@ -21,7 +21,7 @@ interface CardScale {
 export const cardScales: Readonly<Record<NodeDetailLevel, CardScale>> = {
   whole: { minZoom: 0.85, fontSize: 13, headerHeight: 49 },
   medium: { minZoom: 0.65, fontSize: 17, headerHeight: 47 },
-  small: { minZoom: 0.47, fontSize: 22, headerHeight: 58 },
+  small: { minZoom: 0.47, fontSize: 22, headerHeight: 52 },
   least: { minZoom: 0.385, fontSize: 26, headerHeight: 60 },
   tiny: { minZoom: 0.2, fontSize: 26, headerHeight: 62 },
 };

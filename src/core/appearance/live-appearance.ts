@@ -2,6 +2,7 @@ import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
   type CardAppearance,
   type CardMetric,
@@ -49,7 +50,7 @@ export function liveAppearance(
   };
   const state = utilizationState(offeredUtilization ?? 0);
   if (errorRate >= minErrorRate && state !== "over")
-    return { ...base, status: { value: formatPercent(errorRate, { digits: 2 }), label: "errors", state: "over" } };
+    return { ...base, status: { value: formatPercent(roundToDigits(errorRate, 2)), label: "errors", state: "over" } };
   if (offeredUtilization === null) return { ...base, status: card.bar === null ? card.status : null };
   // Threads that wait for an overloaded dependency also count as busy.
   if (state === "over" && card.isBlocked && !card.isBottleneck) return card;

@@ -193,11 +193,12 @@ interface EdgeDescriptionProps {
 /** The screen reader text. It includes the call rate, so it's the only piece that the load slider rerenders. */
 function EdgeDescription({ record, text, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
   useSession(({ headline }) => edgeReport(headline, record.id)?.callsPerSecond);
+  const hasRate = useUi(blastRadiusSlice, (blast) => blast === null) && hasMetrics;
   const { design, headline } = useSessionCommands().store.getState();
   const label = joinNonEmpty([text, isOnJourney && "in the selected journey"], ", ");
   return (
     <desc id={descriptionId(record.id)}>
-      {describeEdgeForScreenReader(design, record, label, hasMetrics ? headline : null)}
+      {describeEdgeForScreenReader(design, record, label, hasRate ? headline : null)}
     </desc>
   );
 }

@@ -5,6 +5,7 @@ import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -61,10 +62,11 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
   );
 }
 
-/** Returns the summed rate of connections at the playhead, or else in the analysis. */
+/** Returns the summed rate of connections at the playhead, or else in the analysis. A what-if answer has none. */
 export function useTotalRate(edges: readonly DesignEdge[]): number | null {
   const analyzed = useSession(({ headline }) => totalRate(edges, (id) => edgeReport(headline, id)?.callsPerSecond));
-  return useUi(playbackSlice, ({ live }) => totalRate(edges, (id) => live?.edgeRates.get(id))) ?? analyzed;
+  const simulated = useUi(playbackSlice, ({ live }) => totalRate(edges, (id) => live?.edgeRates.get(id)));
+  return useUi(blastRadiusSlice, (blast) => blast === null) ? (simulated ?? analyzed) : null;
 }
 
 function LineWithRate({ text, edges }: LabelTextProps): string {

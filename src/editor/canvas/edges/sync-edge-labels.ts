@@ -15,6 +15,7 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -88,49 +89,46 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     labelTexts = latestTexts;
     return true;
   };
-  const resize = (unitsPerPixel: number) => {
-    scale = labelScaleAt(unitsPerPixel);
-    shapes = mapValues(labelTexts, (text) => labelShapes(text, scale));
-  };
   refreshLabelTexts();
   update();
-  const stopSession = session.store.subscribe((current, before) => {
-    const hasChanged =
-      current.design.edges !== before.design.edges ||
-      current.design.journeys !== before.design.journeys ||
-      !hasSameRouting(current.headline, before.headline) ||
-      shouldShowMetrics(current) !== shouldShowMetrics(before);
-    if (hasChanged && refreshLabelTexts()) update();
-  });
-  const stopNumbers = showAllNumbers.subscribe(() => {
+  const updateTexts = (): void => {
     if (refreshLabelTexts()) update();
-  });
-  const stopPlayback = uiStore(session).subscribe(playbackSlice, (current, before) => {
-    if (current.live !== before.live && refreshLabelTexts()) update();
-  });
-  const stopHighlight = uiStore(session).subscribe(journeyHighlightSlice, (current, before) => {
-    if ((current?.isWrite === true || before?.isWrite === true) && refreshLabelTexts()) update();
-  });
-  const stopDecorations = uiStore(session).subscribe(cardDecorationsSlice, update);
-  const stopCanvas = canvas.subscribe((current, before) => {
-    const hasNewTexts =
-      current.groups.design.edges !== before.groups.design.edges || isCrowded(current) !== isCrowded(before);
-    if (hasNewTexts && refreshLabelTexts()) update();
-    if (current.unitsPerPixel !== before.unitsPerPixel) {
-      resize(current.unitsPerPixel);
-      update();
-    }
-    if (current.routes !== before.routes || current.boxes !== before.boxes || current.detail !== before.detail)
-      update();
-  });
+  };
+  const ui = uiStore(session);
+  const subscriptions = [
+    session.store.subscribe((current, before) => {
+      const hasChanged =
+        current.design.edges !== before.design.edges ||
+        current.design.journeys !== before.design.journeys ||
+        !hasSameRouting(current.headline, before.headline) ||
+        shouldShowMetrics(current) !== shouldShowMetrics(before);
+      if (hasChanged) updateTexts();
+    }),
+    showAllNumbers.subscribe(updateTexts),
+    ui.subscribe(blastRadiusSlice, updateTexts),
+    ui.subscribe(playbackSlice, (current, before) => {
+      if (current.live !== before.live) updateTexts();
+    }),
+    ui.subscribe(journeyHighlightSlice, (current, before) => {
+      if (current?.isWrite === true || before?.isWrite === true) updateTexts();
+    }),
+    ui.subscribe(cardDecorationsSlice, update),
+    canvas.subscribe((current, before) => {
+      const hasNewTexts =
+        current.groups.design.edges !== before.groups.design.edges || isCrowded(current) !== isCrowded(before);
+      if (hasNewTexts) updateTexts();
+      if (current.unitsPerPixel !== before.unitsPerPixel) {
+        scale = labelScaleAt(current.unitsPerPixel);
+        shapes = mapValues(labelTexts, (text) => labelShapes(text, scale));
+        update();
+      }
+      if (current.routes !== before.routes || current.boxes !== before.boxes || current.detail !== before.detail)
+        update();
+    }),
+  ];
   return () => {
     clearTimeout(settleTimer);
-    stopSession();
-    stopNumbers();
-    stopPlayback();
-    stopHighlight();
-    stopDecorations();
-    stopCanvas();
+    for (const stop of subscriptions) stop();
   };
 }
 
@@ -146,10 +144,7 @@ function translateLabels(
     const placement = labels.get(id);
     const offset = findRouteTranslation(before.get(id), current.get(id));
     if (placement === undefined || offset === null) continue;
-    translated.set(id, {
-      shape: placement.shape,
-      center: translate(placement.center, offset),
-    });
+    translated.set(id, { shape: placement.shape, center: translate(placement.center, offset) });
   }
   return translated;
 }
@@ -168,6 +163,7 @@ function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap
   const hasMetrics = (!hasOnlyNames || showAllNumbers.isOn()) && shouldShowMetrics(state);
   const isQuiet = !showAllNumbers.isOn();
   const { live } = uiStore(session).get(playbackSlice);
+  const hasRates = hasMetrics && (!isQuiet || live !== null) && uiStore(session).get(blastRadiusSlice) === null;
   const highlight = uiStore(session).get(journeyHighlightSlice);
   const labelTexts = new Map<string, string>();
   const groups = displayedGroups(session);
@@ -176,7 +172,7 @@ function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap
     const metrics = edgeReport(headline, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
-    const hasRate = hasMetrics && metrics !== undefined && !isCut && (!isQuiet || live !== null);
+    const hasRate = hasRates && metrics !== undefined && !isCut;
     const label =
       merged.length > 0
         ? mergedEdgeLabel(merged, !shouldShowMetrics(state))
