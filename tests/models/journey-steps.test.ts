@@ -86,6 +86,14 @@ describe("journey steps", () => {
     expect(describeAlternatives(steps.steps)).toBe("");
   });
 
+  it("don't show an overloaded alternative as a parallel call", () => {
+    const text =
+      "users 2700 reads/s -> cdn -> alb -> gateway -> menu x6, search service x3; search service -> elasticsearch";
+    const { meanMs, stepByNode } = stepsOf(reportOf(sketchFrom(text)));
+    expect(meanMs).toBeGreaterThan(0);
+    expect(stepByNode.get("elasticsearch")).toMatchObject({ addedMs: null, hiddenMs: null });
+  });
+
   it("count a rare, slow parallel call for the requests that wait for it", () => {
     const calls = { "client a": {}, "a b": { order: 1 }, "a c": { order: 1, calls: 0.05 }, "a d": { order: 2 } };
     const steps = stepsOf(reportOf(services({ a: 4, b: 9, c: 149, d: 2 }, calls)));

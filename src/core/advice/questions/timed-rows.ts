@@ -59,6 +59,8 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
     return { label, now: { text: now }, whatIf, ...(fixed && { withFixes: { text: cellOf(fixed.impact, fixed)[0] } }) };
   };
   const count = (amount: number): readonly [string, boolean] => [formatCount(amount, { digits }), amount > 0];
+  const rowIfAny = (label: string, key: "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
+    result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => count(impact[key]))] : [];
   const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id ?? "");
   const latency = before && {
     ...row(
@@ -87,15 +89,9 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
     row("Peak backlog", usual.growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
       peakBacklog === 0 && of.usual.growing.length > 0 ? ["Growing", false] : count(peakBacklog),
     ),
-    ...(
-      [
-        ["Lost messages", "lostMessages"],
-        ["Dead-lettered messages", "deadLetters"],
-      ] as const
-    ).flatMap(([label, key]) =>
-      result.impact[key] || fixed?.impact[key] ? row(label, "0", (impact) => count(impact[key])) : [],
-    ),
-    row("Time to recover", NO_VALUE, ({ recoveryMs }) => {
+    ...rowIfAny("Lost messages", "lostMessages"),
+    ...rowIfAny("Dead-lettered messages", "deadLetters"),
+    row("Recovery after it ends", NO_VALUE, ({ recoveryMs }) => {
       if (recoveryMs === null) return ["Never", true];
       return recoveryMs < 1000 ? ["Immediate", false] : [formatDurationMs(recoveryMs, { digits }), true];
     }),

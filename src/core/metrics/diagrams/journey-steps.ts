@@ -55,14 +55,10 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   const steps = [...placements].map(([nodeId, placement]): JourneyStep => {
     const { visits = null, addedMs = null, ownMs = 0 } = latencies.get(nodeId) ?? {};
     const label = numbers.get(nodeId) ?? String(++lastNumber);
-    return {
-      ...placement,
-      nodeId,
-      label,
-      visits,
-      addedMs,
-      hiddenMs: addedMs === 0 && ownMs > 0 ? ownMs / (visits || 1) : null,
-    };
+    const step = { ...placement, nodeId, label, visits, addedMs, hiddenMs: null };
+    if (addedMs !== 0 || ownMs <= 0) return step;
+    // If no parallel step hides it, it adds nothing because its requests never finish.
+    return placement.isSequential ? { ...step, addedMs: null } : { ...step, hiddenMs: ownMs / (visits || 1) };
   });
   steps.sort(ascending(({ label }) => Number(label)));
   const result: JourneySteps = {

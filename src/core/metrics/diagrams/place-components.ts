@@ -2,6 +2,7 @@ import { directCalls, type JourneySequence, type SequenceItem } from "#src/core/
 
 export interface Placement {
   readonly startMs: number;
+  readonly isSequential: boolean;
   /** If requests call this component instead of another one, the ID of the first of the alternatives. */
   readonly alternativeTo: string | null;
 }
@@ -32,19 +33,19 @@ export function placeComponents(
   function placeItem(item: SequenceItem, at: Placement): number {
     if (item.type === "call") {
       if (item.mode === "async" || item.mode === "replication") return at.startMs;
-      return placeAll(item.items, { startMs: addBar(item.target, at), alternativeTo: null });
+      return placeAll(item.items, { ...at, startMs: addBar(item.target, at), alternativeTo: null });
     }
     const isParallel = item.type === "parallel";
     const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
     return item.branches.reduce((endMs, { items }, index) => {
-      const branchEndMs = placeAll(items, isParallel || index === 0 ? at : { ...at, alternativeTo });
-      return endMs + branchEndMs - at.startMs;
+      const branch = isParallel ? { ...at, isSequential: false } : index === 0 ? at : { ...at, alternativeTo };
+      return endMs + placeAll(items, branch) - at.startMs;
     }, at.startMs);
   }
 
-  const top = { alternativeTo: null };
+  const top = { alternativeTo: null, isSequential: false };
   const startMs = addBar(sequence.source, { ...top, startMs: 0 });
-  let endMs = placeAll(sequence.items, { ...top, startMs });
+  let endMs = placeAll(sequence.items, { ...top, startMs, isSequential: true });
   // A very long sequence omits some components.
   for (const id of times.keys()) endMs = addBar(id, { ...top, startMs: endMs });
   return placements;

@@ -198,12 +198,8 @@ export function withLikelyRanges(
     };
   }
 
-  const throughput = withRange(
-    tiles.throughput,
-    "maxPerSecond",
-    likely.maxThroughputPerSecond,
-    maxThroughputOf(report),
-  );
+  const maxRate = maxThroughputOf(report);
+  const throughput = withRange(tiles.throughput, "maxPerSecond", likely.maxThroughputPerSecond, maxRate);
   const warning = describeLoadInRange(report, likely);
   return {
     throughput: warning ? { ...throughput, description: `${throughput.description} ${warning}` } : throughput,
@@ -246,7 +242,8 @@ function withRange(
       : short === null || value === null
         ? `${chance} chance of overload`
         : `${short}, or overload (${chance})`;
-  const description = `${capitalize(likelyInFull)}. ${tile.description ?? ""}`.trimEnd();
+  const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
+  const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
   const ranged = { ...tile, likely, likelyInFull, description };
   if (range === null || text === null || value === null) return ranged;
   const spread = range.map((end) => (metric === "availability" ? (1 - value) / (1 - end) : end / value));
@@ -264,7 +261,7 @@ export function formatInputRange({ range, unit, basis, value }: RankedInput): st
 const basisLabels = { default: "assumed", range: "set to", calibrated: "calibrated to" } as const;
 
 /** Example: "Search capacity per instance (assumed 400/s, likely 130/s to 1,200/s). It mainly affects max throughput." */
-export function describeInput(input: RankedInput): string {
+function describeInput(input: RankedInput): string {
   const { title, basis, value, unit, metric } = input;
   const range = `${basis === "range" ? "range" : "likely"} ${formatInputRange(input)}`;
   return `${title} (${basisLabels[basis]} ${formatSetting(value, unit)}, ${range}). It mainly affects ${likelyMetricNames[metric]}.`;

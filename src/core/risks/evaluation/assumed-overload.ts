@@ -35,7 +35,7 @@ export function describeAssumedOverload(finding: RiskText, assumption: Assumptio
     case "quota":
       return {
         title: `${name} gets ${offered}; the default ${component.role === "external" ? "quota" : "limit"} is ${formatNumber(capacity)}`,
-        impact: `If that applies to you, ${metrics.rejectedPerSecond > 0 && !isHeldBack(metrics) ? `it rejects ${formatRequests(metrics.rejectedPerSecond)}` : "the excess is delayed or rejected"}.`,
+        impact: `If that applies to you, ${metrics.rejectedPerSecond > 0.001 * capacity && !isHeldBack(metrics) ? `it rejects ${formatRequests(metrics.rejectedPerSecond)}` : "the excess is delayed or rejected"}.`,
         prevention: confirm("limit"),
       };
     case "partitions":

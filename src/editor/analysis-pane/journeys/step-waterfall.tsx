@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import {
   describeAlternatives,
@@ -61,7 +62,7 @@ interface StepRowProps {
 function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
   const { nodeId, label, visits, addedMs, hiddenMs, startMs } = step;
   const name = useSession(({ design }) => nodeName(design, nodeId));
-  const isOverloaded = useSession(({ nodeMetrics }) => addedMs === null && nodeMetrics.get(nodeId)?.saturated === true);
+  const isOverloaded = useSession(({ nodeMetrics }) => stateOfEdgesInto(nodeMetrics.get(nodeId)) === "over");
   const percentOf = (ms: number): string => `${(100 * ms) / totalMs}%`;
   const description = `${name}: ${describeStep(step)}${isSlowest ? ", the slowest step" : ""}`;
   return (

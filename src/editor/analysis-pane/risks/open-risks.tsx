@@ -8,10 +8,11 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
-import { isSinglePoint, listedRisks, membersOf, type RiskEntry } from "#src/core/risks/listed-risks.ts";
+import { isSinglePoint, listedRisks, membersOf, problemOf, type RiskEntry } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, isOverload, openRisks, openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { showFailure } from "#src/editor/shared/question-actions.ts";
@@ -48,10 +49,9 @@ export function OpenRisks() {
       nodeFilter === null ? [] : openRisksOfCard(ui.get(findingsSlice), displayedGroups(session), nodeFilter.id);
     if (worst !== undefined) ui.set(toggledRiskSlice, { key: findingKey(worst), isExpanded: true });
   }, [session, nodeFilter]);
-  const all = listedRisks(findings);
   const candidates =
     nodeFilter === null || filterName === null
-      ? all
+      ? listedRisks(findings)
       : openRisksOfCard(findings, displayedGroups(session), nodeFilter.id);
   const isSearchable = candidates.flatMap(membersOf).length >= minRisksForSearch;
   const query = isSearchable ? search.trim().toLowerCase() : "";
@@ -61,8 +61,9 @@ export function OpenRisks() {
       ? candidates
       : candidates.flatMap(membersOf).filter((risk) => searchTextOf(design, risk).includes(query));
   const isFiltered = filterName !== null || query !== "";
-  const overloads = shown.filter(isOverload);
-  const others = shown.filter((risk) => !isOverload(risk)).sort(bySeverity);
+  const entries = shown.flatMap((entry) => (isOverload(entry) ? splitByCause(entry) : entry));
+  const overloads = entries.filter(isOverload);
+  const others = entries.filter((risk) => !isOverload(risk)).sort(bySeverity);
   return (
     <>
       {filterName === null ? null : (
@@ -97,6 +98,11 @@ export function OpenRisks() {
       )}
     </>
   );
+}
+
+/** Gives each component its own row, instead of "and 1 similar". */
+function splitByCause(entry: RiskEntry): readonly RiskEntry[] {
+  return [...groupBy(membersOf(entry), problemOf).values()].flatMap(listedRisks);
 }
 
 /** Names the single points of failure. Each links to its risk. */

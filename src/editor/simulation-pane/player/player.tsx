@@ -2,8 +2,9 @@ import { Ellipsis, Pause, Play, RotateCcw, X } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
 import { effectScenarios } from "#src/core/compile/scenario.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
-import { formatMultiple } from "#src/core/util/format.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
@@ -104,7 +105,8 @@ function Title() {
     ({ design }) => config?.title ?? formatFailures(config?.fixedDesign ?? design, [...whatIf, ...effects]),
   );
   const load = config?.load ?? 1;
-  const loadText = load === 1 ? "peak load" : `${formatMultiple(load)} load`;
+  const rate = useSession(({ headline }) => headline && load * peakRateOf(headline));
+  const loadText = load === 1 ? "peak load" : formatRateOf(rate);
   const subject = failures ?? loadText;
   const conditions = [
     ...(config?.fixedDesign === undefined || config.title !== undefined ? [] : ["with fix"]),
