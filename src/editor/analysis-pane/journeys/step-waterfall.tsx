@@ -10,6 +10,7 @@ import {
   journeySteps,
 } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { PaneLink } from "../pane-text.tsx";
@@ -62,7 +63,7 @@ interface StepRowProps {
 function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
   const { nodeId, label, visits, addedMs, hiddenMs, startMs } = step;
   const name = useSession(({ design }) => nodeName(design, nodeId));
-  const isOverloaded = useSession(({ nodeMetrics }) => stateOfEdgesInto(nodeMetrics.get(nodeId)) === "over");
+  const isOverloaded = useSession(({ report }) => stateOfEdgesInto(itemById(report?.nodes ?? [], nodeId)) === "over");
   const percentOf = (ms: number): string => `${(100 * ms) / totalMs}%`;
   const description = `${name}: ${describeStep(step)}${isSlowest ? ", the slowest step" : ""}`;
   return (
