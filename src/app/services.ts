@@ -6,11 +6,9 @@ import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { createStorageHealth } from "#src/editor/session/storage-health.ts";
-import { templateOf } from "#src/editor/shared/template-design.ts";
 import { openBrowserStorage } from "#src/editor/storage/browser-storage.ts";
 import { createWriterLock } from "#src/editor/storage/writer-lock.ts";
 import { persistBackupReminder } from "#src/features/backup/storage/backup-reminder-storage.ts";
-import type { TemplateEntry } from "#src/io/templates/entry.ts";
 import { createBackgroundAnalyzer } from "./background-analyzer.ts";
 import { writeHostedRoom } from "./collaboration/hosted-rooms.ts";
 import { type DesignOverlay, navigate } from "./route.ts";
@@ -31,8 +29,6 @@ export const openDesigns = {
   closing: Promise.resolve(),
   /** Designs that haven't been saved yet, by the temporary ID in their URL. */
   unstored: new Map<string, Design>(),
-  /** The templates of designs that were just created and haven't opened yet, by design ID. */
-  fromTemplate: new Map<string, TemplateEntry>(),
   /**
    * Sessions that the user left with unsaved edits. They retry saving, and reopening the design resumes the session.
    */
@@ -84,8 +80,6 @@ export const analyze = createBackgroundAnalyzer(clock);
 /** Saves a new design and opens it. */
 export async function openAsNew(design: Design, overlay?: DesignOverlay): Promise<void> {
   const id = await addDesign(design);
-  const template = templateOf(design);
-  if (overlay === undefined && template !== undefined) openDesigns.fromTemplate.set(id, template);
   navigate({ screen: "design", id, ...definedFields({ overlay }) });
 }
 

@@ -6,7 +6,6 @@ import { succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type { AnalysisEngine, StorageResult } from "#src/editor/session/ports.ts";
-import { selectFeaturedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { loadMetricsVisibility, saveMetricsVisibility } from "#src/editor/storage/metrics-visibility-storage.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
 import { createBackgroundAnalysisEngine } from "#src/editor/workers/background-analysis-engine.ts";
@@ -60,8 +59,6 @@ export async function openDesign(id: string): Promise<StorageResult<OpenDesign>>
     if (metricsVisibility !== before.metricsVisibility || designId !== before.designId)
       saveMetricsVisibility(designId, metricsVisibility);
   });
-  const featuredJourney = openDesigns.fromTemplate.get(id)?.featuredJourney;
-  if (openDesigns.fromTemplate.delete(id)) selectFeaturedJourney(session, featuredJourney);
   openDesigns.session = session;
   const opened: OpenDesign = {
     session,

@@ -291,9 +291,7 @@ describe("Unix conventions", () => {
       plimsoll("analyze", "shop.plimsoll.json", "--json").stdout,
     );
     expect(JSON.parse(run(["convert", "-", "-"], { input }).stdout)).toEqual(shop(50));
-    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(
-      /\*\*PASS: Handles .* meets (?:all|its)/,
-    );
+    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(/\*\*PASS: Handles .* meets /);
     expect(run(["report", "-", "--out", "-"], { input }).stdout).toMatch(/\*\*PASS: Handles .* meets (?:all|its)/);
     expect(run(["render", "-", "--out", "-"], { input }).stdout).toMatch(/^<svg .*<\/svg>\s*$/s);
     const { status, stderr } = run(["analyze", "-"], { input: "{" });

@@ -46,7 +46,6 @@ test("on a first visit, one click opens an analyzed design, which is unchanged a
   const maxThroughput = metricTile(page, "Max throughput");
   await expect.poll(() => numberIn(maxThroughput).catch(() => null)).toBe(promised);
   await tasks.expectOverview(page, "Redirect API");
-  await expect(page.getByText(/steps add up to/)).toBeVisible();
   await expect(savedIndicator(page)).toBeVisible();
   await expect(page).toHaveTitle("URL shortener – Plimsoll");
   const stored = await storedDesign(page, "URL shortener");

@@ -35,7 +35,6 @@ async function paneDownTo(page: Page, last: Locator) {
 
 test("README.md", async ({ page }) => {
   await openTemplate(page, "URL shortener");
-  await expect(page.getByText(/steps add up to/)).toBeVisible();
   await expect(tasks.firstRisk(page)).toBeVisible();
   await expect(answer(page)).toContainText("Handles");
   await saveScreenshot(page, "editor.png");

@@ -5,6 +5,7 @@ import { componentFixes, leadFixes } from "#src/core/advice/lead-fixes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
@@ -33,12 +34,24 @@ describe("the lead sentence", () => {
     ["users 500/s -> api -> stripe", "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s."],
     [
       "users 1k/s -> api -> orders db: 50%",
-      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 in total.",
+      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 req/s in total.",
     ],
     ["users -> api", "No traffic yet. Set a request rate to find the limits."],
   ])("answers %s", (text, expected) => {
     const { design, report } = solveText(text);
     expect(plain(formatLead(design, report))).toBe(expected);
+  });
+
+  test("names a quota that fails requests before one that delays messages", () => {
+    const { design, report } = solveText(
+      "buyers writes 150/s -> api -> stripe; ops writes 300/s -> queue -> worker -> twilio",
+    );
+    expect(leadSentence(design, report)).toMatchObject({ node: "stripe", caveat: expect.stringContaining("Twilio") });
+    expect(headlineTiles(design, report, null)).toMatchObject({
+      latency: { value: "Overloaded" },
+      // Stripe rejects 50 of the 450 req/s.
+      availability: { label: "Failed requests", value: "11%" },
+    });
   });
 
   test("names the callee, and not the caller that blocks on it", () => {

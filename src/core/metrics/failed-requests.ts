@@ -1,5 +1,6 @@
-import { successRateWithoutOutages } from "#src/core/compile/results/slo-verdict.ts";
+import { isStalled, maxErrorRate, successRateWithoutOutages } from "#src/core/compile/results/slo-verdict.ts";
 import type { JourneyHeadline } from "#src/core/results/headline-report.ts";
+import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 function failedPerSecond(journey: JourneyHeadline): number {
@@ -12,4 +13,11 @@ function failedPerSecond(journey: JourneyHeadline): number {
 export function failedFractionOf(journeys: readonly JourneyHeadline[]): number {
   const failed = sumBy(journeys, failedPerSecond);
   return failed > 0 ? failed / sumBy(journeys, ({ offeredPerSecond }) => offeredPerSecond) : 0;
+}
+
+/** Whether too many of a journey's requests fail, with all components up. */
+export function isFailing({ overloaded, failing }: Verdict, journey: JourneyHeadline): boolean {
+  if (isStalled(journey) || journey.id === failing?.journey) return true;
+  // During an overload, the verdict names no failing journey.
+  return overloaded && failedFractionOf([journey]) > maxErrorRate;
 }

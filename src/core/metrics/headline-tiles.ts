@@ -16,7 +16,7 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
-import { failedFractionOf } from "./failed-requests.ts";
+import { failedFractionOf, isFailing } from "./failed-requests.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -156,6 +156,10 @@ function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHea
   if (p99 === null) {
     return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };
   }
+  if (report.verdict.overloaded && report.verdict.failing === undefined && isFailing(report.verdict, journey)) {
+    const description = `The requests that succeed have a p99 latency of ${formatLatency(p99)}.`;
+    return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", requests fail", description };
+  }
   const tile = { ...base, ...splitUnit(formatLatency(p99, journey.targets)) };
   const slo = displayedLatencySlo(report, journey.id);
   if (slo === undefined) return { ...tile, status: "info", detail: ", no SLO" };
@@ -193,7 +197,7 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
   const worst = selectedOrWorstJourney(report, null, "availability");
-  if (worst === null || !(isStalled(worst) || worst.id === report.verdict.failing?.journey)) return null;
+  if (worst === null || !isFailing(report.verdict, worst)) return null;
   const value = formatPercent(failedFractionOf(report.journeys), { digits: 2 });
   const ofWorst = formatPercent(failedFractionOf([worst]), { digits: 2 });
   const queueing = worst.saturated ? " Requests that wait in a growing queue also count against availability." : "";

@@ -247,7 +247,12 @@ export type BackgroundAnalysisQuery =
     })
   | (Conditions & { readonly type: "answer"; readonly question: WhatIfQuestion })
   | { readonly type: "answers"; readonly load: number }
-  | { readonly type: "questions"; readonly load: number; readonly inputs: readonly RankedInput[] }
+  | {
+      readonly type: "questions";
+      readonly load: number;
+      readonly inputs: readonly RankedInput[];
+      readonly keptId?: string | undefined;
+    }
   | (Conditions & { readonly type: "whatIf" | "backing" | "fixes" })
   | (Conditions & { readonly type: "nodeFixes"; readonly node: string })
   | ({ readonly type: "fix" } & FixOptions)

@@ -1,8 +1,8 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { type Design, type ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { questionOf, questionTitle, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Session } from "../session/session.ts";

@@ -6,7 +6,7 @@ import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/pla
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Session } from "../session/session.ts";
-import { type SimulationConfig, type SimulationRun } from "../session/simulation-controller.ts";
+import type { SimulationConfig, SimulationRun } from "../session/simulation-controller.ts";
 import type { InjectedFailure, SimulationCommand, SimulationSpeed } from "../session/simulation-ports.ts";
 import { findRun, playbackCommands, playbackSlice, simulationBlockerSlice } from "../ui-store/playback.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";

@@ -9,13 +9,6 @@ export async function loadTemplateDesign(template: Template): Promise<Design | n
   return valueOrNull(read);
 }
 
-const templatesByDesign = new WeakMap<Design, Template>();
-
-/** Returns the template if `startFromTemplate` loaded this design object. */
-export function templateOf(design: Design): Template | undefined {
-  return templatesByDesign.get(design);
-}
-
 /** Loads a template as a new design, or reports an error. */
 export async function startFromTemplate(
   template: Template,
@@ -27,6 +20,5 @@ export async function startFromTemplate(
     onError(`Couldn't load the "${template.title}" template. Reload the page and try again.`);
     return;
   }
-  templatesByDesign.set(design, template);
   onChoose(design);
 }

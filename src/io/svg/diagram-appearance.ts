@@ -6,7 +6,7 @@ import {
   sketchAppearance,
 } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
-import { type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/core/appearance/card-numbers.ts";
 import { type EdgeState, indexReports, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";

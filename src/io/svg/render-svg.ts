@@ -34,7 +34,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
+import type { JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";

@@ -6,8 +6,6 @@ export interface TemplateEntry {
   readonly title: string;
   readonly summary: string;
   readonly tags: readonly string[];
-  /** The ID of the journey to select on opening, if the one with the longest path isn't the template's subject. */
-  readonly featuredJourney?: string;
 }
 
 /** A gallery section, with its entries in display order. */

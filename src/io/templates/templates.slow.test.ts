@@ -7,7 +7,6 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";
@@ -65,8 +64,6 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
     if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
     const { journeys } = reportAt(analysis.value, 1, { withFlows: true, pathsOf: [], isBrief: true });
     expect(journeys.filter(({ flow }) => flow === undefined)).toEqual([]);
-    const featured = templates.find((template) => template.id === id)?.featuredJourney ?? journeyToFeature(journeys);
-    expect(design.journeys.has(featured ?? "")).toBe(true);
     // Test from the lowest zoom that shows full node details. Zoom affects overlap, because labels keep their on-screen
     // size.
     for (const zoom of [0.85, 0.92, 1]) {

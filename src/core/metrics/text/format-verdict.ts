@@ -5,7 +5,7 @@ import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/desi
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -20,6 +20,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit } from "../assumed-limits.ts";
+import { isFailing } from "../failed-requests.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -125,9 +126,11 @@ function findOverloadedNode(
 /** Returns the overloaded component to name first. Failed requests matter more than delayed messages. */
 export function mainOverloadOf(design: Design, report: HeadlineReport, prefersSet = true): NodeHeadline | undefined {
   const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
-  const failsRequests =
-    report.verdict.failing !== undefined || report.journeys.some((each) => each.saturated || isStalled(each));
-  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !background.has(id), prefersSet);
+  const callers = groupBy([...design.edges.values()], ({ target }) => target);
+  const isBackground = (id: string): boolean =>
+    background.has(id) || callers.get(id)?.every(({ source }) => background.has(source)) === true;
+  const failsRequests = report.journeys.some((journey) => isFailing(report.verdict, journey));
+  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !isBackground(id), prefersSet);
   return itemById(report.nodes, overload?.node);
 }
 

@@ -179,9 +179,9 @@ function describeFirstLimit(design: Design, report: HeadlineReport, rate: string
     loadLimit.cause === "saturation" && loadLimit.node !== null
       ? nodeName(design, ownerId(loadLimit.node))
       : capitalize(formatLimitCause(design, report, loadLimit));
-  const limit = withoutUnitOf(rate, formatMaxThroughput(report));
   // If the component gets only part of the load, the limit mustn't read as its own capacity.
   const demand = findById(report.nodes, loadLimit.node)?.demandPerSecond;
-  const scope = demand === undefined || formatRateOf(demand) === rate ? "" : " in total";
-  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? `${limit} or less` : `about ${limit}`}${scope}.`;
+  const isWhole = demand === undefined || formatRateOf(demand) === rate;
+  const limit = isWhole ? withoutUnitOf(rate, formatMaxThroughput(report)) : `${formatMaxThroughput(report)} in total`;
+  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? "no more than" : "about"} ${limit}.`;
 }

@@ -5,9 +5,10 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { setJourneyOperation, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
+import { failedFractionOf, isFailing } from "#src/core/metrics/failed-requests.ts";
 import { isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
 import { findById } from "#src/core/util/collections.ts";
-import { formatCompactDuration, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCompactDuration, formatPercent, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
@@ -92,6 +93,8 @@ function p99Of({ headline }: SessionState, id: string): P99 {
   const { latencyMs, saturated, targets } = journey;
   const text = latencyMs.p99 === null ? NO_VALUE : formatLatency(latencyMs.p99, targets);
   if (saturated) return { text: "∞", problem: "A component on the path is overloaded" };
+  if (headline !== null && isFailing(headline.verdict, journey))
+    return { text: `${formatPercent(failedFractionOf([journey]), { digits: 2 })} fail`, problem: "Requests fail" };
   const isMissed = targets.some(({ met, isNotEvaluated }) => !met && isNotEvaluated !== true);
   return { text, problem: isMissed ? missedSloText : null };
 }

@@ -6,7 +6,6 @@ import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
-import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -15,27 +14,6 @@ import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.
 /** Selects a journey, or none. */
 export function selectJourney(session: Session, id: string | null): void {
   uiStore(session).set(selectedJourneySlice, id);
-}
-
-/**
- * Selects a template's featured journey, or else the one that teaches the most about the design. That choice needs the
- * analysis, so the first journey is selected until it arrives.
- */
-export function selectFeaturedJourney(session: Session, featuredId?: string): void {
-  if (featuredId !== undefined) {
-    selectJourney(session, featuredId);
-    return;
-  }
-  const { design, report } = session.store.getState();
-  const [firstId = null] = design.journeys.keys();
-  selectJourney(session, report === null ? firstId : journeyToFeature(report.journeys));
-  if (report !== null || firstId === null) return;
-  const stop = session.store.subscribe((state) => {
-    if (state.report === null) return;
-    stop();
-    if (uiStore(session).get(selectedJourneySlice) === firstId)
-      selectJourney(session, journeyToFeature(state.report.journeys));
-  });
 }
 
 /** Makes the connections that a command draws join the selected journey, in the same undo step. */

@@ -74,7 +74,7 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
     fix.tradeOff === "" ? (
       button
     ) : (
-      <Tooltip content={fix.tradeOff} side="left">
+      <Tooltip content={fix.tradeOff} side="top">
         {button}
       </Tooltip>
     );
