@@ -1,4 +1,4 @@
-import { type ComponentType, Suspense, useCallback, useEffect } from "react";
+import { type ComponentType, type ReactNode, Suspense, useCallback, useEffect } from "react";
 import { createRoot } from "react-dom/client";
 import { prewarmAnalysisWorker } from "#src/app/workers/start-analysis-worker.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -19,7 +19,7 @@ import { FailureScreen } from "./failure-screen.tsx";
 import { PastInterviewsHost } from "./interview/past-interviews-host.tsx";
 import { startExercise } from "./interview/start-exercise.ts";
 import { LoadFailureNotice } from "./load-failure-notice.tsx";
-import { hashOf, navigate, useRoute } from "./route.ts";
+import { goHome, hashOf, navigate, useRoute } from "./route.ts";
 import { analyze, flushWhenHidden, health, lock, openAsNew, snoozeBackupReminder, storage } from "./services.ts";
 import { useBackups } from "./use-backups.tsx";
 import { useFileImport } from "./use-file-import.tsx";
@@ -51,7 +51,6 @@ const PrintPage = lazyComponent(
 );
 const UnsentNotices = lazyComponent(async () => (await import("./collaboration/unsent-notices.tsx")).UnsentNotices);
 const loadQuestionSearch = async () => (await import("./interview/find-question-commands.ts")).findQuestionCommands;
-const goHome = () => navigate({ screen: "home" });
 
 function lazyScreen<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
   return lazyComponent(load, FailedScreen);
@@ -127,12 +126,12 @@ function Application() {
         </Suspense>
       )}
       {route.screen === "fidelity" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading page…</div>}>
+        <Suspense fallback={renderLoading("Loading page…")}>
           <FidelityPage onHome={goHome} />
         </Suspense>
       )}
       {route.screen === "design" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading design…</div>}>
+        <Suspense fallback={renderLoading("Loading design…")}>
           <EditorScreen
             key={route.id}
             id={route.id}
@@ -143,7 +142,7 @@ function Application() {
           />
         </Suspense>
       )}
-      <Suspense fallback={<div className={styles["opening"]}>Loading interview…</div>}>
+      <Suspense fallback={renderLoading("Loading interview…")}>
         {route.screen === "interview" && (
           <InterviewScreen key={hashOf(route)} id={route.id} isConsole={route.isConsole === true} />
         )}
@@ -151,22 +150,22 @@ function Application() {
         {route.screen === "interviews" && <CompareScreen key={hashOf(route)} ids={route.ids} />}
       </Suspense>
       {route.screen === "manual" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading page…</div>}>
+        <Suspense fallback={renderLoading("Loading page…")}>
           <ManualPage key={route.page} name={route.page} onHome={goHome} />
         </Suspense>
       )}
       {route.screen === "shared" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading shared design…</div>}>
+        <Suspense fallback={renderLoading("Loading shared design…")}>
           <SharedScreen key={route.data} data={route.data} />
         </Suspense>
       )}
       {route.screen === "together" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading invitation…</div>}>
+        <Suspense fallback={renderLoading("Loading invitation…")}>
           <GuestScreen key={route.data} data={route.data} />
         </Suspense>
       )}
       {route.screen === "on-call" && (
-        <Suspense fallback={<div className={styles["opening"]}>Loading design…</div>}>
+        <Suspense fallback={renderLoading("Loading design…")}>
           <OnCallScreen key={`${route.id} ${route.seed}`} id={route.id} seed={route.seed} />
         </Suspense>
       )}
@@ -175,4 +174,8 @@ function Application() {
       {backups.element}
     </>
   );
+}
+
+function renderLoading(text: string): ReactNode {
+  return <div className={styles["opening"]}>{text}</div>;
 }

@@ -5,8 +5,8 @@ import { describeExportError } from "#src/editor/export/describe-export-error.ts
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
-import { type Action, type ActionRegistry, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
-import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
+import { type Action, type ActionRegistry, createActionRegistry } from "#src/editor/session/actions.ts";
+import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -21,6 +21,7 @@ import { shareDialogSlice, showDrill, showShareDialog } from "#src/editor/ui-sto
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import { ParticipantsBarHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
 import { GuideActions, GuideHost } from "#src/features/guide/ui/guide-host.tsx";
 import { drillActions } from "#src/features/interview/ui/drill-actions.ts";
@@ -31,7 +32,7 @@ import { enableCollaboration } from "./collaboration/enable-collaboration.ts";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
 import { exerciseActions } from "./interview/exercise-actions.ts";
 import { findActiveInterview } from "./interview/find-active-interview.ts";
-import { type DesignOverlay, navigate, replaceRoute } from "./route.ts";
+import { type DesignOverlay, goHome, navigate, replaceRoute } from "./route.ts";
 import { saveAction } from "./save-action.ts";
 import { health, openAsNew, storage } from "./services.ts";
 import { openDesign } from "./sessions.ts";
@@ -55,8 +56,6 @@ type State =
     }
   | { readonly status: "refused"; readonly problem: StorageError };
 
-const goHome = () => navigate({ screen: "home" });
-
 /** Opens a design on mount and closes it on unmount. */
 export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: EditorScreenProps) {
   const [state, setState] = useState<State>({ status: "opening" });
@@ -76,9 +75,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
       const practice = resumeInterview?.(session);
       const actions = createActionRegistry();
       actions.register([
-        ...sessionActions(session).map((action) =>
-          action.id === "select-none" ? withEscapeFallback(action, session, () => closeSettings(session)) : action,
-        ),
+        ...actionsWithEscapeFallback(session, () => closeSettings(session)),
         ...highlightActions(session),
         ...drillActions(session),
         ...exerciseActions(session),
@@ -170,12 +167,7 @@ function OpenEditor({ session, actions, slots, overlay }: OpenEditorProps) {
 
 export function Editor({ slots }: { readonly slots: EditorSlots }) {
   const name = useSession((state) => state.design.name);
-  useEffect(() => {
-    document.title = `${name} – Plimsoll`;
-    return () => {
-      document.title = "Plimsoll";
-    };
-  }, [name]);
+  usePageTitle(name);
   return (
     <>
       <QuestionActions />

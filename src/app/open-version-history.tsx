@@ -1,7 +1,7 @@
 import { startAnalysisWorker } from "#src/app/workers/start-analysis-worker.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
-import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
+import { createActionRegistry } from "#src/editor/session/actions.ts";
+import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { simulationActions } from "#src/editor/simulation-pane/simulation-actions.ts";
 import { simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
@@ -39,9 +39,7 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
   uiStore(follower).set(scalingBlockerSlice, uiStore(live).get(scalingBlockerSlice));
   const actions = createActionRegistry();
   actions.register([
-    ...sessionActions(follower)
-      .filter(({ group }) => group !== "panes")
-      .map((action) => (action.id === "select-none" ? withEscapeFallback(action, follower, onClose) : action)),
+    ...actionsWithEscapeFallback(follower, onClose).filter(({ group }) => group !== "panes"),
     ...simulationActions(follower),
     ...exportActions(follower),
     saveAction(live),

@@ -124,3 +124,7 @@ export function currentRoute(): Route {
 export function useRoute(): Route {
   return useSyncExternalStore(subscribe, currentRoute);
 }
+
+export function goHome(): void {
+  navigate({ screen: "home" });
+}

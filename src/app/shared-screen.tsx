@@ -11,14 +11,13 @@ import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.
 import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { unpackDesign } from "#src/io/share-link/link.ts";
 import styles from "./application.module.css";
 import { Editor } from "./editor-screen.tsx";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
+import { OpenErrorScreen } from "./interview/open-error-screen.tsx";
 import { ReadOnlyPane } from "./read-only-pane.tsx";
-import { navigate } from "./route.ts";
 import { openAsNew } from "./services.ts";
 import { openMirrorSession } from "./sessions.ts";
 
@@ -52,16 +51,7 @@ const touchSlots: EditorSlots = {
 export function SharedScreen({ data }: { readonly data: string }) {
   const read = useMemo(() => unpackDesign(data, kindDirectory), [data]);
   if (read.ok) return <SharedDesign design={read.value} />;
-  return (
-    <main className={styles["opening"]}>
-      <EmptyState
-        title="Can't open this link"
-        actions={<Button onClick={() => navigate({ screen: "home" })}>All designs</Button>}
-      >
-        {read.problem}
-      </EmptyState>
-    </main>
-  );
+  return <OpenErrorScreen title="Can't open this link">{read.problem}</OpenErrorScreen>;
 }
 
 function SharedDesign({ design }: { readonly design: Design }) {

@@ -1,5 +1,6 @@
 import { Suspense, useEffect, useMemo } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
+import { requireEditable } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import {
   type CalibrationPort,
@@ -32,14 +33,8 @@ export function CalibrationHost() {
         name: "Calibrate from measurements",
         hint: "Fit settings to load test results",
         group: "design",
-        shortcuts: [],
         keywords: ["load test", "measured", "benchmark"],
-        disabledReason: ({ saveState, redaction }) =>
-          saveState.state === "read-only"
-            ? "This design is read-only."
-            : redaction === null
-              ? null
-              : metricsHiddenMessage,
+        disabledReason: (state) => requireEditable(state) ?? (state.redaction === null ? null : metricsHiddenMessage),
         run: () => showCalibration(session, {}),
       },
     ],

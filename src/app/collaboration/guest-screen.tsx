@@ -11,13 +11,11 @@ import styles from "../application.module.css";
 import { Editor } from "../editor-screen.tsx";
 import { type EditorSlots, editorSlots } from "../editor-slots.tsx";
 import { ReadOnlyPane } from "../read-only-pane.tsx";
-import { navigate, replaceRoute } from "../route.ts";
+import { goHome, replaceRoute } from "../route.ts";
 import { claimGuest } from "./guest-rooms.ts";
 import { type GuestSession, parseInvitation, startGuestSession } from "./guest-session.ts";
 import { LeaveGuard } from "./leave-guard.tsx";
 import { tabRoomStorage } from "./tab-room-storage.ts";
-
-const goHome = () => navigate({ screen: "home" });
 
 /** Shows a host's design to a guest. Prompts before joining, and immediately removes the room key from the URL. */
 export function GuestScreen({ data }: { readonly data: string }) {

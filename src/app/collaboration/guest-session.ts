@@ -3,8 +3,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
-import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
-import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
+import { createActionRegistry } from "#src/editor/session/actions.ts";
+import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -132,10 +132,7 @@ export function startGuestSession(room: GuestRoom, name: string) {
 
   const actions = createActionRegistry();
   actions.register([
-    ...sessionActions(session).map((action) =>
-      action.id === "select-none" ? withEscapeFallback(action, session, () => closeSettings(session)) : action,
-    ),
-
+    ...actionsWithEscapeFallback(session, () => closeSettings(session)),
     ...highlightActions(session),
     ...exportActions(session),
     {

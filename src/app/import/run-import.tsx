@@ -7,6 +7,7 @@ import { ProblemsDialog } from "#src/editor/import/problems-dialog.tsx";
 import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/import-request.ts";
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
 import { isBackup } from "#src/features/backup/model/read-backup.ts";
@@ -184,8 +185,7 @@ async function importTextSyntax(text: string, host: ImportHost): Promise<boolean
 function ImportProgress({ text, onCancel }: { readonly text: string; readonly onCancel: () => void }) {
   useEffect(() => {
     const onKeyDown = ({ key }: KeyboardEvent) => key === "Escape" && onCancel();
-    document.addEventListener("keydown", onKeyDown);
-    return () => document.removeEventListener("keydown", onKeyDown);
+    return listen(document, "keydown", onKeyDown);
   }, [onCancel]);
   return (
     <section className={styles["backup"]} aria-label="Import progress">

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { CommandDialog } from "#src/editor/shell/command-dialog.tsx";
 import { FindDialog } from "#src/editor/shell/find-dialog.tsx";
 import { SessionBanners } from "#src/editor/shell/session-banners.tsx";
@@ -7,6 +7,7 @@ import { ShortcutsDialog } from "#src/editor/shell/shortcuts-dialog.tsx";
 import { useNotices } from "#src/editor/shell/use-notices.ts";
 import { useShortcuts } from "#src/editor/shell/use-shortcuts.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
+import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import { DrillHost } from "#src/features/interview/ui/drill-host.tsx";
 import { PreviewableCanvas } from "../previewable-canvas.tsx";
 import styles from "./canvas-frame.module.css";
@@ -33,12 +34,7 @@ export function CanvasFrame({ title, top, page, isSideWide = false, ...panes }: 
   useShellActions({ showDialog, showPane: null, isPaneShown: true });
   useShortcuts();
   useNotices();
-  useEffect(() => {
-    document.title = `${title} – Plimsoll`;
-    return () => {
-      document.title = "Plimsoll";
-    };
-  }, [title]);
+  usePageTitle(title);
   return (
     <div className={styles["frame"]} data-wide={isSideWide}>
       <div className={styles["top"]}>{top}</div>

@@ -7,7 +7,7 @@ import { findComparisonError } from "#src/features/interview/model/recording/rec
 import type { InterviewEngine, StoredInterview } from "#src/features/interview/state/ports.ts";
 import { type ComparedInterview, ComparePage } from "#src/features/interview/ui/compare/compare-page.tsx";
 import { createInterviewEngine } from "#src/features/interview/workers/interview-engine.ts";
-import { hashOf, navigate } from "../route.ts";
+import { goHome, hashOf } from "../route.ts";
 import { loadInterview } from "./interviews.ts";
 import { OpenErrorScreen } from "./open-error-screen.tsx";
 
@@ -26,7 +26,7 @@ export function CompareScreen({ ids }: { readonly ids: readonly string[] }) {
   return (
     <>
       <PageBar>
-        <Button onClick={() => navigate({ screen: "home" })}>All designs</Button>
+        <Button onClick={goHome}>All designs</Button>
       </PageBar>
       {page ?? <ProgressBar label="Evaluating interviews" value={done} />}
     </>

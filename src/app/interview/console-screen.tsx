@@ -12,7 +12,7 @@ import { DesignEvaluation } from "#src/features/interview/ui/console/design-eval
 import { RoomBanner } from "#src/features/interview/ui/room/room-banner.tsx";
 import { RoomSection } from "#src/features/interview/ui/room/room-section.tsx";
 import { InviteButton, OpenWindowButton } from "#src/features/interview/ui/start/invite-button.tsx";
-import { hashOf, navigate } from "../route.ts";
+import { goHome, hashOf } from "../route.ts";
 import { storage } from "../services.ts";
 import styles from "./canvas-frame.module.css";
 import { CanvasFrame } from "./canvas-frame.tsx";
@@ -63,7 +63,7 @@ export function ConsoleScreen({ console, remote, boardId }: ConsoleScreenProps) 
       title={`Interviewer console: ${recording.question.title}`}
       top={
         <>
-          <ConsoleBar invite={invite} onHome={() => navigate({ screen: "home" })} />
+          <ConsoleBar invite={invite} onHome={goHome} />
           <RoomBanner remote={remote} />
         </>
       }

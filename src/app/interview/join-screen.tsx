@@ -17,7 +17,7 @@ import { findMembershipsByRoom, roomMemberships } from "#src/features/interview/
 import { Invitation } from "#src/features/interview/ui/room/invitation.tsx";
 import { createInterviewEngine } from "#src/features/interview/workers/interview-engine.ts";
 import styles from "../application.module.css";
-import { hashOf, navigate, replaceRoute } from "../route.ts";
+import { goHome, hashOf, replaceRoute } from "../route.ts";
 import { addDesign } from "../services.ts";
 import { interviewRouteOf, loadInterview, persistInterview } from "./interviews.ts";
 import { OpenErrorScreen } from "./open-error-screen.tsx";
@@ -79,11 +79,7 @@ async function joinInterview(
   });
   show(
     <main className={styles["opening"]}>
-      <Invitation
-        joinRequest={joinRequest}
-        isCoInterviewer={isColleague}
-        onLeave={() => navigate({ screen: "home" })}
-      />
+      <Invitation joinRequest={joinRequest} isCoInterviewer={isColleague} onLeave={goHome} />
     </main>,
   );
 }

@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import styles from "../application.module.css";
-import { navigate } from "../route.ts";
+import { goHome } from "../route.ts";
 
 export function OpenErrorScreen({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
     <main className={styles["opening"]}>
-      <EmptyState title={title} actions={<Button onClick={() => navigate({ screen: "home" })}>All designs</Button>}>
+      <EmptyState title={title} actions={<Button onClick={goHome}>All designs</Button>}>
         {children}
       </EmptyState>
     </main>

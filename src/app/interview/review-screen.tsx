@@ -15,7 +15,7 @@ import { ReviewPane } from "#src/features/interview/ui/review/review-pane.tsx";
 import { Timeline } from "#src/features/interview/ui/review/timeline.tsx";
 import { RoomBanner } from "#src/features/interview/ui/room/room-banner.tsx";
 import { ReadOnlyPane } from "../read-only-pane.tsx";
-import { navigate } from "../route.ts";
+import { goHome, navigate } from "../route.ts";
 import { openAsNew } from "../services.ts";
 import { CanvasFrame } from "./canvas-frame.tsx";
 import { beginInterview } from "./interviews.ts";
@@ -39,7 +39,7 @@ export function ReviewScreen({ review, remote, me }: ReviewScreenProps) {
   const commands = useMemo((): ReviewCommands => {
     const { recording } = review.store.getState();
     return {
-      home: () => navigate({ screen: "home" }),
+      home: goHome,
       openAsNew,
       practiceAgain: () => beginInterview({ ...recording, showsMetrics: false }),
       async startFromReference() {

@@ -1,23 +1,12 @@
 import { catalog } from "#library/catalog.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
 import type { BackgroundAnalysisMessage } from "#src/editor/workers/background-analysis-engine.ts";
-
-/**
- * Yield by posting a message to this worker. Pending messages run first, and there is no minimum delay as with
- * `setTimeout`.
- */
-const pendingYields: (() => void)[] = [];
-const { port1, port2 } = new MessageChannel();
-port1.onmessage = () => pendingYields.shift()?.();
+import { yieldToEventLoop } from "./yield-to-event-loop.ts";
 
 const receive = createAnalysisLoop({
   catalog,
   post: (response) => self.postMessage(response),
-  yieldToEventLoop: () =>
-    new Promise<void>((resolve) => {
-      pendingYields.push(resolve);
-      port2.postMessage(null);
-    }),
+  yieldToEventLoop,
   sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   nowMs: () => performance.now(),
 });

@@ -10,6 +10,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { readTokens, useThemeVersion } from "#src/editor/widgets/theme.ts";
 import styles from "./canvas.module.css";
 import { useCanvasTools } from "./canvas-context.ts";
+import { clearContext } from "./clear-context.ts";
 
 const reducedMotionQuery = "(prefers-reduced-motion: reduce)";
 const colorTokens = ["--brand", "--over", "--panel", "--near"] as const;
@@ -48,11 +49,7 @@ function Dots() {
       const frameKey = `${atMs} ${speed} ${x} ${y} ${zoom} ${width} ${height}`;
       if (frameKey === lastFrameKey) return;
       lastFrameKey = frameKey;
-      const pixelRatio = window.devicePixelRatio;
-      if (canvas.width !== Math.round(width * pixelRatio)) canvas.width = Math.round(width * pixelRatio);
-      if (canvas.height !== Math.round(height * pixelRatio)) canvas.height = Math.round(height * pixelRatio);
-      context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
-      context.clearRect(0, 0, width, height);
+      clearContext(context);
       const radius = clamp(3.75 * zoom, 2.5, 5);
       for (const dot of paths.dotsAt(atMs, speed, withHidden(routes, groups), withHidden(boxes, groups))) {
         drawDot(context, dot, { x: dot.x * zoom + x, y: dot.y * zoom + y }, radius, colors);

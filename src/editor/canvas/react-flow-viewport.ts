@@ -80,25 +80,28 @@ function animationOptions(isInstant = false): { readonly duration: number } {
   return { duration: isInstant || matchMedia("(prefers-reduced-motion: reduce)").matches ? 0 : animationMs };
 }
 
+/** Returns the viewport that centers a box, in canvas units, in an area, in pixels. */
+export function centeredViewport(area: Box, box: Box, zoom: number): Viewport {
+  return {
+    x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
+    y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
+    zoom,
+  };
+}
+
 export function useFlowView(frame: () => DOMRect | null): FlowView {
   // Keep React Flow's first API object. It returns an equivalent new one after it initializes, which would recreate
   // everything that depends on the view.
   const [flow] = useState(useReactFlow());
   return useMemo(() => {
     const size = () => frame() ?? new DOMRect(0, 0, 1, 1);
+    const fitAreaFor = (content: Size, maxZoom: number) => findBestFitArea(size(), covered(size()), content, maxZoom);
     /** Returns the largest uncovered area, in pixels relative to the canvas. */
-    const uncoveredArea = () => findBestFitArea(size(), covered(size()), { width: 1, height: 1 }, 1).box;
+    const uncoveredArea = () => fitAreaFor({ width: 1, height: 1 }, 1).box;
     // Zoom to fit can go below the minimum, so that it always shows everything.
     const limit = (zoom: number) => clamp(zoom, Math.min(zoomBounds.min, flow.getZoom()), zoomBounds.max);
     const centerIn = (area: Box, box: Box, zoom: number, isInstant?: boolean): void =>
-      void flow.setViewport(
-        {
-          x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
-          y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
-          zoom,
-        },
-        animationOptions(isInstant),
-      );
+      void flow.setViewport(centeredViewport(area, box, zoom), animationOptions(isInstant));
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
       toClient: (position) => flow.flowToScreenPosition({ ...position }),
@@ -129,7 +132,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
         });
       },
       fit(box, { isInstant = false, maxZoom = maxFitZoom } = {}) {
-        const uncoveredArea = findBestFitArea(size(), covered(size()), box, maxZoom);
+        const uncoveredArea = fitAreaFor(box, maxZoom);
         const zoom = uncoveredArea.zoom > 0 ? uncoveredArea.zoom : zoomBounds.min;
         centerIn(uncoveredArea.box, box, zoom, isInstant);
       },
@@ -152,10 +155,9 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       revealWithContext(box, rest, isInstant) {
         if (containsBox(view.visibleArea(), box)) return;
         const zoom = flow.getZoom();
-        const fitAreaFor = (all: Box) => findBestFitArea(size(), covered(size()), all, zoom);
         const minZoom = Math.min(zoom, minContextZoom);
-        const target = fitAreaFor(rest).zoom >= minZoom ? rest : box;
-        const free = fitAreaFor(target);
+        const target = fitAreaFor(rest, zoom).zoom >= minZoom ? rest : box;
+        const free = fitAreaFor(target, zoom);
         centerIn(free.box, target, Math.max(minZoom, free.zoom), isInstant);
       },
     };

@@ -9,13 +9,14 @@ import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import type { CanvasState } from "./canvas-state.ts";
 import { detailAt } from "./detail-levels.ts";
 import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import { legibleViewport } from "./legible-viewport.ts";
-import type { FlowView } from "./react-flow-viewport.ts";
+import { centeredViewport, type FlowView } from "./react-flow-viewport.ts";
 import { allItemIds, boundsOfItems, toScreenBox } from "./reveal-items.ts";
 import { fitExpansion } from "./shards/follow-expansion.ts";
 
@@ -58,8 +59,8 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
       // Skip the animation, so that the next resize event finds the view still fitted.
       if (isFitted(tools) || tools.canvas.getState().expansion !== null) scheduleRefit(true);
     };
-    window.addEventListener("resize", onResize);
     const subscriptions = [
+      listen(window, "resize", onResize),
       tools.session.onChange((_change, source) => {
         const isLayoutDone = wasLayoutPending && !isLayoutPending();
         wasLayoutPending = isLayoutPending();
@@ -85,7 +86,6 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
     return () => {
       ui.set(lastViewportSlice, tools.view.viewport());
       cancelAnimationFrame(animationFrame);
-      window.removeEventListener("resize", onResize);
       callAll(subscriptions);
     };
   }, [tools, frame]);
@@ -103,12 +103,7 @@ export function fitDiagram(tools: CanvasTools, maxZoom = maxAutoZoom, isInstant 
     tools.view.setViewport(legible);
     return;
   }
-  const viewport = {
-    x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
-    y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
-    zoom,
-  };
-  uiStore(tools.session).set(lastFitSlice, { viewport, maxZoom });
+  uiStore(tools.session).set(lastFitSlice, { viewport: centeredViewport(area, box, zoom), maxZoom });
   tools.view.fit(box, { isInstant, maxZoom });
 }
 

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/core/compile/trace-routing.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
@@ -16,10 +17,7 @@ export function selectedSequence(session: Session): JourneySequence | null {
   if (journeyId === null) return null;
   const state = session.store.getState();
   const report = shouldShowMetrics(state) && state.reportRevision === state.modelRevision ? state.report : null;
-  return (
-    report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence ??
-    traceSequence(state.design, catalog, journeyId)
-  );
+  return findById(report?.journeys, journeyId)?.flow?.sequence ?? traceSequence(state.design, catalog, journeyId);
 }
 
 /** Returns null while the editor shows the diagram. */

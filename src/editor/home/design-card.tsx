@@ -7,7 +7,7 @@ import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
-import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./designs.module.css";
 import { counted, formatSavedTime } from "./saved-time.ts";
 import type { Renaming } from "./start-renaming.ts";
@@ -111,7 +111,7 @@ function NameField({ name, start, onEnd }: NameFieldProps) {
         event.target.select();
       }}
       onKeyDown={(event) => {
-        if (!isComposing(event) && (event.key === "Enter" || event.key === "Escape")) event.currentTarget.blur();
+        if (isEnterOrEscape(event)) event.currentTarget.blur();
       }}
     />
   );

@@ -13,6 +13,7 @@ import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
@@ -236,7 +237,6 @@ function useShortcut(shortcut: string, onTrigger: () => void): void {
       trigger();
     }
     // The window gets the event last, so a search field's shortcut takes priority.
-    window.addEventListener("keydown", onKeyDown);
-    return () => window.removeEventListener("keydown", onKeyDown);
+    return listen(window, "keydown", onKeyDown);
   }, [shortcut]);
 }

@@ -1,4 +1,3 @@
-import type { ReactNode } from "react";
 import { circuitBreakerMetrics } from "#src/core/metrics/definitions/circuit-breaker-metrics.ts";
 import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
 import { edgeResourceMetrics, edgeResourceUsage } from "#src/core/metrics/definitions/edge-resource-metrics.ts";
@@ -6,6 +5,7 @@ import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import styles from "./inspector.module.css";
+import { MetricGroup } from "./metric-group.tsx";
 
 interface EdgeMetricListProps {
   readonly report: EdgeReport;
@@ -78,14 +78,5 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
         circuitBreaker.refusedShare === 0 ? { meanClosedMs: "always" } : {},
       )}
     </MetricGroup>
-  );
-}
-
-function MetricGroup({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <>
-      <h4>{title}</h4>
-      <dl className={styles["metrics"]}>{children}</dl>
-    </>
   );
 }

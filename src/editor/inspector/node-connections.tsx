@@ -2,6 +2,7 @@ import { ArrowLeft, ArrowRight } from "lucide-react";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
@@ -39,9 +40,7 @@ interface ConnectionItemProps {
 
 function ConnectionItem({ edge, label, isIncoming }: ConnectionItemProps) {
   const session = useSessionCommands();
-  const callsPerSecond = useSession(
-    (state) => state.report?.edges.find(({ id }) => id === edge.id)?.callsPerSecond ?? null,
-  );
+  const callsPerSecond = useSession((state) => findById(state.report?.edges, edge.id)?.callsPerSecond ?? null);
   return (
     <li>
       <button type="button" onClick={() => session.select([], [edge.id])}>

@@ -19,6 +19,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { shardTable } from "#src/io/report/tables/shard-table.ts";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
+import { MetricGroup } from "./metric-group.tsx";
 import { NodeMetrics } from "./node-metrics.tsx";
 
 interface NodeMetricsGroupProps {
@@ -68,15 +69,14 @@ function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null
 
 function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   const { id, name = id } = node;
-  const cache = useSession((state) => state.report?.nodes.find((report) => report.id === id)?.cache);
+  const cache = useSession((state) => findById(state.report?.nodes, id)?.cache);
   if (cache === undefined) return null;
   const keys = availableCacheMetrics(cache).map(([key]) => key);
   return (
     <section className={styles["section"]}>
-      <h4>Cached content</h4>
-      <dl className={styles["metrics"]}>
+      <MetricGroup title="Cached content">
         {metricEntries(cacheMetrics, cache, name, keys, (key) => ({ of: "cache", id, figure: key }))}
-      </dl>
+      </MetricGroup>
     </section>
   );
 }

@@ -16,6 +16,7 @@ import { capitalize, formatMultiple } from "#src/core/util/format.ts";
 import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
+import { MetricGroup } from "./metric-group.tsx";
 
 const capacityMetricIds: readonly MetricNameOf<"node">[] = [
   "arrivalsPerSecond",
@@ -81,11 +82,10 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   const keys = hasCapacity ? metricIds : basicMetricIds;
   return (
     <section className={styles["section"]}>
-      <h4>{title ?? `Steady state at ${formatMultiple(load)} load`}</h4>
-      <dl className={styles["metrics"]}>
+      <MetricGroup title={title ?? `Steady state at ${formatMultiple(load)} load`}>
         {metricEntries(nodeMetrics, report, name, keys, (key) => ({ of: "node", id, figure: key }))}
         {renderOptionalMetrics(report, name)}
-      </dl>
+      </MetricGroup>
       <PriorityAndQuotaMetrics report={report} />
     </section>
   );
@@ -104,12 +104,9 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
   const name = `${priority} priority`;
   const keys = ["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const;
   return (
-    <>
-      <h4>{capitalize(name)}</h4>
-      <dl className={styles["metrics"]}>
-        {metricEntries(priorityMetrics, row, name, keys, (key) => ({ of: "priority", id, priority, figure: key }))}
-      </dl>
-    </>
+    <MetricGroup title={capitalize(name)}>
+      {metricEntries(priorityMetrics, row, name, keys, (key) => ({ of: "priority", id, priority, figure: key }))}
+    </MetricGroup>
   );
 }
 
@@ -118,11 +115,8 @@ function QuotaMetricList({ id, row }: { readonly id: string; readonly row: Quota
   const keys = ["refusedShare", "refusedPerSecond", "usersOver"] as const;
   const name = useSession(({ design }) => journeyName(design, journey));
   return (
-    <>
-      <h4>Per-user rate limit for {name}</h4>
-      <dl className={styles["metrics"]}>
-        {metricEntries(quotaMetrics, row, name, keys, (key) => ({ of: "quota", id, journey, figure: key }))}
-      </dl>
-    </>
+    <MetricGroup title={`Per-user rate limit for ${name}`}>
+      {metricEntries(quotaMetrics, row, name, keys, (key) => ({ of: "quota", id, journey, figure: key }))}
+    </MetricGroup>
   );
 }

@@ -4,6 +4,7 @@ import { MarkdownView } from "#src/editor/shared/markdown-view.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
+import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import { anchorOf, loadManualPage, type ManualText } from "./load-manual-page.ts";
 import styles from "./manual.module.css";
 
@@ -19,12 +20,7 @@ export function ManualPage({ name, onHome }: { readonly name: string; readonly o
       () => setPage(notLoaded),
     );
   }, [name]);
-  useEffect(() => {
-    document.title = `${page?.title ?? "Manual"} – Plimsoll`;
-    return () => {
-      document.title = "Plimsoll";
-    };
-  }, [page]);
+  usePageTitle(page?.title ?? "Manual");
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
     const headings = [...(main.current?.querySelectorAll("h2") ?? [])];

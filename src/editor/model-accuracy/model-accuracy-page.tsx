@@ -1,5 +1,4 @@
 import { ArrowLeft, Download } from "lucide-react";
-import { useEffect } from "react";
 import { type AccuracyRow, formatErrorPercent } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
 import { hardCaseAccuracy, modelAccuracyTable } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
 import {
@@ -14,6 +13,7 @@ import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import {
   describeSolverAgreement,
   describeSolverOutlier,
@@ -41,52 +41,26 @@ const columns: readonly Column<AccuracyRow>[] = [
   { id: "figure", header: "Metric", width: "15%", cell: (row) => row.figure },
   { id: "against", header: "Compared with", width: "20%", cell: (row) => row.against },
   { id: "cases", header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
-  {
-    id: "mean",
-    header: "Mean error",
-    align: "end",
-    sortValue: (row) => row.meanErrorPercent,
-    cell: (row) => formatErrorPercent(row.meanErrorPercent),
-  },
-  {
-    id: "worst",
-    header: "Max error",
-    align: "end",
-    sortValue: (row) => row.worstErrorPercent,
-    cell: (row) => formatErrorPercent(row.worstErrorPercent),
-  },
-  {
-    id: "allowed",
-    header: "Tolerance",
-    align: "end",
-    sortValue: (row) => row.tolerancePercent,
-    cell: (row) => formatErrorPercent(row.tolerancePercent),
-  },
+  percentColumn("mean", "Mean error", (row) => row.meanErrorPercent),
+  percentColumn("worst", "Max error", (row) => row.worstErrorPercent),
+  percentColumn("allowed", "Tolerance", (row) => row.tolerancePercent),
   { id: "case", header: "Worst case", width: "13%", cell: (row) => row.worstCase },
   { id: "breaks", header: "Limitations", width: "16%", cell: (row) => row.breaksWhere },
 ];
+
+function percentColumn<Row>(id: string, header: string, percentOf: (row: Row) => number): Column<Row> {
+  return { id, header, align: "end", sortValue: percentOf, cell: (row) => formatErrorPercent(percentOf(row)) };
+}
 
 function differenceColumns(firstHeader: string): readonly Column<SolverDifferenceRow>[] {
   return [
     { id: "name", header: firstHeader, width: "22%", cell: (row) => row.name },
     { id: "cases", header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
-    {
-      id: "within",
-      header: "Within confidence interval",
-      align: "end",
-      sortValue: (row) => row.withinIntervalPercent,
-      cell: (row) => formatErrorPercent(row.withinIntervalPercent),
-    },
+    percentColumn("within", "Within confidence interval", (row) => row.withinIntervalPercent),
     { id: "median", header: "Median", align: "end", cell: (row) => formatErrorPercent(row.medianPercent) },
     { id: "p90", header: "p90", align: "end", cell: (row) => formatErrorPercent(row.p90Percent) },
     { id: "p99", header: "p99", align: "end", cell: (row) => formatErrorPercent(row.p99Percent) },
-    {
-      id: "worst",
-      header: "Max",
-      align: "end",
-      sortValue: (row) => row.worstPercent,
-      cell: (row) => formatErrorPercent(row.worstPercent),
-    },
+    percentColumn("worst", "Max", (row) => row.worstPercent),
     { id: "case", header: "Worst case", width: "28%", cell: (row) => row.worstCase },
   ];
 }
@@ -127,12 +101,7 @@ function SolverComparison() {
 
 /** Shows each model's error against theory and measurements, as recorded by the tests. */
 export function ModelAccuracyPage({ onHome }: { readonly onHome: () => void }) {
-  useEffect(() => {
-    document.title = "Model accuracy – Plimsoll";
-    return () => {
-      document.title = "Plimsoll";
-    };
-  }, []);
+  usePageTitle("Model accuracy");
   const rows = sections.flatMap((section) => section.rows);
   const cases = sumBy(rows, (row) => row.cases);
   return (

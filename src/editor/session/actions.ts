@@ -68,9 +68,7 @@ export function createActionRegistry(): ActionRegistry {
   };
 }
 
-export const alwaysEnabled = (): null => null;
-
-function requireEditable(state: SessionState): string | null {
+export function requireEditable(state: SessionState): string | null {
   return state.saveState.state === "read-only" ? "This design is read-only." : null;
 }
 

@@ -1,6 +1,7 @@
 import { setHighlight } from "#src/core/design/commands/style-commands.ts";
 import { type Color, colors } from "#src/core/design/document.ts";
 import type { Action } from "./actions.ts";
+import { requireEditable } from "./actions.ts";
 import type { Session, SessionState } from "./session.ts";
 
 /** Returns the selection's highlight color, null if it has none, or undefined if the colors differ. */
@@ -24,8 +25,10 @@ export function highlightActions(session: Session): readonly Action[] {
     keywords: ["color", "mark", "marker"],
     disabledReason: (state) => {
       if (state.selectedNodes.size === 0) return "Nothing is selected.";
-      if (state.saveState.state === "read-only") return "This design is read-only.";
-      return color === null && selectionColor(state) === null ? "The selection has no highlight." : null;
+      return (
+        requireEditable(state) ??
+        (color === null && selectionColor(state) === null ? "The selection has no highlight." : null)
+      );
     },
     ...(color !== null && { isOn: () => selectionColor(getState()) === color }),
     run() {

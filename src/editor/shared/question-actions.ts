@@ -76,7 +76,7 @@ function requireOutage(state: SessionState): string | null {
 }
 
 function action(id: string, name: string, run: () => void, disabledReason = requireTraffic): Action {
-  return { id, name, run, disabledReason, group: "panes", shortcuts: [], keywords: ["what if", "question"] };
+  return { id, name, run, disabledReason, group: "panes", keywords: ["what if", "question"] };
 }
 
 /** Returns the commands that open the What if panel. */

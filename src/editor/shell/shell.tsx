@@ -25,6 +25,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { ResizablePane } from "#src/editor/widgets/resizable-pane.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { CommandDialog } from "./command-dialog.tsx";
@@ -267,8 +268,7 @@ function usePaneOverlay(isShown: boolean): boolean {
       changePaneLayout({ isRightFolded: true });
     };
     // Use the capture phase to run before the canvas, where Escape clears the selection.
-    document.addEventListener("keydown", onKeyDown, { capture: true });
-    return () => document.removeEventListener("keydown", onKeyDown, { capture: true });
+    return listen(document, "keydown", onKeyDown, { capture: true });
   }, [isOverlay, isShown]);
   return isOverlay;
 }

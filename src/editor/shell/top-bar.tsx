@@ -9,7 +9,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
-import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { useAnalyzeActionId } from "./analyze-action.ts";
 import { MainMenu } from "./main-menu.tsx";
@@ -117,7 +117,7 @@ function DesignName() {
       size={clamp(textInput.text.length, 8, 40)}
       spellCheck={false}
       onKeyDown={(event) => {
-        if (!isComposing(event) && (event.key === "Enter" || event.key === "Escape")) event.currentTarget.blur();
+        if (isEnterOrEscape(event)) event.currentTarget.blur();
       }}
     />
   );

@@ -4,6 +4,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
 import { needsDiagram } from "./diagram-actions.ts";
 
@@ -43,8 +44,7 @@ export function useShortcuts(): void {
       if (reason === null) action.run();
       else if (!event.repeat && shortcut !== "Escape") session.notify("info", reason);
     }
-    window.addEventListener("keydown", onKeyDown);
-    return () => window.removeEventListener("keydown", onKeyDown);
+    return listen(window, "keydown", onKeyDown);
   }, [actionStore, session]);
 }
 

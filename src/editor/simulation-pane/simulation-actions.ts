@@ -1,6 +1,5 @@
-import { catalog } from "#library/catalog.ts";
 import { isActiveAt } from "#src/core/metrics/simulation/playback-schedule.ts";
-import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { isInProgress } from "#src/editor/session/simulation-controller.ts";
@@ -13,8 +12,6 @@ import { playbackCommands, simulationBlockerSlice } from "#src/editor/ui-store/p
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { appliesTo, buildEffect, type EffectChoice, spreadZonesOf } from "./scenarios/effect-choices.ts";
 
-const kindOf = (kind: string) => catalog.get(kind);
-
 interface FailureCommand extends Pick<Action, "id" | "name" | "shortcuts"> {
   /** The failure is the first of these that applies to the selection. */
   readonly choices: readonly EffectChoice[];
@@ -22,17 +19,17 @@ interface FailureCommand extends Pick<Action, "id" | "name" | "shortcuts"> {
 
 const failureCommands: readonly FailureCommand[] = [
   { id: "suppose-down", name: "Simulate outage", shortcuts: ["X"], choices: ["part-down", "zone-down", "edge-cut"] },
-  { id: "suppose-slow", name: "Simulate 10× slowdown", shortcuts: [], choices: ["slow"] },
-  { id: "suppose-errors", name: "Simulate 50% errors", shortcuts: [], choices: ["errors"] },
+  { id: "suppose-slow", name: "Simulate 10× slowdown", choices: ["slow"] },
+  { id: "suppose-errors", name: "Simulate 50% errors", choices: ["errors"] },
 ];
 
 const injectionCommands: readonly FailureCommand[] = [
-  { id: "break-down", name: "Take down for 10 s", shortcuts: [], choices: ["part-down", "zone-down"] },
-  { id: "break-slow", name: "Slow down 10× for 10 s", shortcuts: [], choices: ["slow"] },
-  { id: "break-errors", name: "Fail 50% of requests for 10 s", shortcuts: [], choices: ["errors"] },
-  { id: "break-cold", name: "Flush cache", shortcuts: [], choices: ["cold"] },
-  { id: "break-cut", name: "Disconnect for 10 s", shortcuts: [], choices: ["edge-cut", "cut-off"] },
-  { id: "break-traffic", name: "Triple traffic for 10 s", shortcuts: [], choices: ["traffic"] },
+  { id: "break-down", name: "Take down for 10 s", choices: ["part-down", "zone-down"] },
+  { id: "break-slow", name: "Slow down 10× for 10 s", choices: ["slow"] },
+  { id: "break-errors", name: "Fail 50% of requests for 10 s", choices: ["errors"] },
+  { id: "break-cold", name: "Flush cache", choices: ["cold"] },
+  { id: "break-cut", name: "Disconnect for 10 s", choices: ["edge-cut", "cut-off"] },
+  { id: "break-traffic", name: "Triple traffic for 10 s", choices: ["traffic"] },
 ];
 const injectionMs = 10_000;
 
@@ -48,7 +45,7 @@ function findFailure(state: SessionState, { choices }: FailureCommand, forMs?: n
   if (choices.includes("traffic")) return buildEffect("traffic", undefined, forMs);
   const target = selectedTarget(state);
   if (target === null) return "Select one component or connection first.";
-  const choice = choices.find((each) => appliesTo(state.design, kindOf, each, target));
+  const choice = choices.find((each) => appliesTo(state.design, each, target));
   if (
     choice === undefined &&
     choices.includes("zone-down") &&
@@ -106,7 +103,6 @@ function toggleFailure(session: Session, failure: InjectedFailure): void {
 export function simulationActions(session: Session): readonly Action[] {
   const common = {
     group: "design",
-    shortcuts: [],
     disabledReason: (state: SessionState) => unavailableReason(session, state),
   } as const;
   return [
@@ -159,9 +155,7 @@ export function injectionActions(session: Session): readonly Action[] {
       id: "break-recover",
       name: "Recover from failures",
       group: "tools",
-      shortcuts: [],
       keywords: ["simulation", "repair"],
-      disabledReason: alwaysEnabled,
       run() {
         const target = selectedTarget(session.store.getState());
         const hasFailed = shownRun(session)?.effects.some((effect) => effect.target === target) === true;

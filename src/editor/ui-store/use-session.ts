@@ -1,6 +1,7 @@
 import { createContext, useContext, useLayoutEffect } from "react";
 import { useStore } from "zustand";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import type { Action, ActionRegistry, RegisteredAction } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 
@@ -61,10 +62,7 @@ export function useRegisteredActions(actions: readonly Action[]): void {
 export function useAction(
   id: string,
 ): { readonly action: RegisteredAction; readonly disabledReason: string | null } | null {
-  const action = useStore(
-    useEditor().actions.store,
-    ({ actions }) => actions.find((candidate) => candidate.id === id) ?? null,
-  );
+  const action = useStore(useEditor().actions.store, ({ actions }) => findById(actions, id) ?? null);
   const disabledReason = useSession((state) => action?.disabledReason(state) ?? null);
   return action === null ? null : { action, disabledReason };
 }

@@ -103,3 +103,8 @@ export function isComposing(event: KeyboardEvent | ReactKeyboardEvent): boolean 
   const key = "nativeEvent" in event ? event.nativeEvent : event;
   return key.isComposing || key.keyCode === 229;
 }
+
+/** Returns true for the keys that end editing in a text field. */
+export function isEnterOrEscape(event: ReactKeyboardEvent): boolean {
+  return !isComposing(event) && (event.key === "Enter" || event.key === "Escape");
+}

@@ -1,4 +1,5 @@
 import { useCallback, useMemo, useSyncExternalStore } from "react";
+import { listen } from "./listen.ts";
 
 /** True if a media query such as "(pointer: coarse)" currently matches. */
 export function useMedia(query: string): boolean {
@@ -6,8 +7,7 @@ export function useMedia(query: string): boolean {
   const list = useMemo(() => matchMedia(query), [query]);
   const subscribe = useCallback(
     (listener: () => void) => {
-      list.addEventListener("change", listener);
-      return () => list.removeEventListener("change", listener);
+      return listen(list, "change", listener);
     },
     [list],
   );

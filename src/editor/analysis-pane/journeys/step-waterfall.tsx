@@ -9,6 +9,7 @@ import {
   type JourneyStep,
   journeySteps,
 } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
@@ -20,8 +21,8 @@ const maxSteps = 10;
 
 /** Shows a journey's steps as bars that add up to its mean latency. Renders nothing without a report. */
 export function StepWaterfall({ journeyId, name }: { readonly journeyId: string; readonly name: string }) {
-  const flow = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.flow);
-  const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
+  const flow = useSession(({ report }) => findById(report?.journeys, journeyId)?.flow);
+  const isSaturated = useSession(({ report }) => findById(report?.journeys, journeyId)?.saturated);
   const [isExpanded, setIsExpanded] = useState(false);
   const [outlined, setOutlined] = useState<readonly string[]>();
   useOutline(outlined);

@@ -8,6 +8,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useEditor, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { applyPreview } from "./apply-preview.ts";
 import styles from "./scaling-host.module.css";
@@ -54,8 +55,7 @@ function PreviewBar({ session, preview }: { readonly session: Session; readonly 
         follower.removeSelection();
       }
     }
-    document.addEventListener("keydown", onKeyDown);
-    return () => document.removeEventListener("keydown", onKeyDown);
+    return listen(document, "keydown", onKeyDown);
   }, [session, follower]);
   return (
     <div className={styles["frame"]}>

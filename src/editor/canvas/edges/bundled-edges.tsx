@@ -1,50 +1,31 @@
 import { memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { edgeWidths, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { edgeWidths } from "#src/core/appearance/edge-appearance.ts";
+import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { CanvasPortal } from "../portals.tsx";
 import type { FlowEdge } from "../react-flow-nodes.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
-import { nodeReport } from "../report-by-id.ts";
-import {
-  blastEdgeState,
-  displayedEdgeState,
-  isEdgeOffSlide,
-  isUnchangedEdge,
-  liveEdgeState,
-} from "./canvas-edge-appearance.ts";
+import { isEdgeOffSlide, isUnchangedEdge } from "./canvas-edge-appearance.ts";
 import styles from "./edge.module.css";
 import { type BundleStyle, type EdgeBundle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 import { lineClassName, stateProps } from "./edge-line.tsx";
+import { useEdgeStates } from "./use-edge-states.ts";
 
 /** Renders many edges as a few SVG paths when zoomed out. Screen readers get the edges from the canvas outline. */
 export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edges: readonly FlowEdge[] }) {
   const { canvas } = useCanvasTools();
-  const headline = useSession((state) => state.headline);
-  const hasMetrics = useSession(shouldShowMetrics);
-  const live = useUi(playbackSlice, (state) => state.live);
-  const blast = useUi(blastRadiusSlice);
-  const journeyEdges = useUi(journeyHighlightSlice, (highlight) => highlight?.path?.edgeIds);
+  const stateOf = useEdgeStates();
   const comparison = useUi(comparisonSlice);
   const slide = useUi(presentationSlice);
   const edgeStyles = new Map<string, BundleStyle>();
   for (const { id, source, target, data, selected = false } of edges) {
     if (data === undefined) continue;
-    const { record } = data;
-    const targetState =
-      blastEdgeState(blast, record) ??
-      liveEdgeState(live, record) ??
-      stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined);
     edgeStyles.set(id, {
       strokeStyle: canvas.getState().routes.get(id)?.style ?? "solid",
-      state: displayedEdgeState(record, targetState, journeyEdges?.has(id) === true),
+      state: stateOf(data.record),
       isDimmed: isUnchangedEdge(comparison, id, target) || isEdgeOffSlide(slide, source, target),
       isSelected: selected,
     });

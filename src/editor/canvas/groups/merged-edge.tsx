@@ -1,5 +1,4 @@
 import { type JSX, memo, useEffect, useMemo, useState } from "react";
-import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
@@ -8,27 +7,20 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
-import {
-  blastEdgeState,
-  displayedEdgeState,
-  isEdgeOffSlide,
-  isUnchangedEdge,
-  liveEdgeState,
-} from "../edges/canvas-edge-appearance.ts";
+import { isEdgeOffSlide, isUnchangedEdge } from "../edges/canvas-edge-appearance.ts";
 import styles from "../edges/edge.module.css";
 import { EdgeLabels, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
 import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
+import { useEdgeStates } from "../edges/use-edge-states.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
-import { nodeReport } from "../report-by-id.ts";
 import { groupsHiding } from "./hidden-selection.ts";
 import { setGroupsCollapsed } from "./toggle-groups.ts";
 
@@ -46,11 +38,9 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const route = useCanvas(({ routes }) => routes.get(id));
   const isFar = useCanvas(({ detail }) => detail !== "full");
   const isEditing = useCanvas(({ renaming }) => renaming === id);
-  const headline = useSession((state) => state.headline);
   const hasMetrics = useSession(shouldShowMetrics);
-  const live = useUi(playbackSlice, (state) => state.live);
-  const blast = useUi(blastRadiusSlice);
-  const journeyEdges = useUi(journeyHighlightSlice, (highlight) => highlight?.path?.edgeIds);
+  const isLive = useUi(playbackSlice, ({ live }) => live !== null);
+  const stateOf = useEdgeStates();
   const isUnchanged = useUi(comparisonSlice, (comparison) =>
     edges.every((edge) => isUnchangedEdge(comparison, edge.id, edge.target)),
   );
@@ -70,14 +60,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   if (route === undefined) return null;
 
   const { design } = session.store.getState();
-  const visibleReport = hasMetrics ? headline : null;
-  const state = worstEdgeState(
-    edges.map((edge) => {
-      const analyzed = stateOfEdgesInto(nodeReport(visibleReport, edge.target));
-      const targetState = blastEdgeState(blast, edge) ?? liveEdgeState(live, edge) ?? analyzed;
-      return displayedEdgeState(edge, targetState, journeyEdges?.has(edge.id) === true);
-    }),
-  );
+  const state = worstEdgeState(edges.map(stateOf));
   const label = mergedEdgeLabel(edges, true);
   const ends = `${nameOf(design, source)} to ${nameOf(design, target)}`;
   const isDimmed = isUnchanged || isOffSlide;
@@ -98,7 +81,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
           isSelected={selected}
           isDimmed={isDimmed}
           state={state}
-          isLive={live !== null}
+          isLive={isLive}
         />
         <path
           className={styles["hit"]}

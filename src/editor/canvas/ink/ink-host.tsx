@@ -1,6 +1,7 @@
 import { Suspense, useLayoutEffect, useState } from "react";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { inkToolOf } from "../ink-tool.ts";
 
 const InkLayer = lazyComponent(async () => (await import("./ink-layer.tsx")).InkLayer, CancelTool);
@@ -29,8 +30,7 @@ function useTouchScreenStylus(frame: HTMLElement | null): boolean {
   useLayoutEffect(() => {
     if (frame === null || hasPen || navigator.maxTouchPoints === 0) return;
     const onPointer = ({ pointerType }: PointerEvent) => pointerType === "pen" && setHasPen(true);
-    frame.addEventListener("pointerover", onPointer);
-    return () => frame.removeEventListener("pointerover", onPointer);
+    return listen(frame, "pointerover", onPointer);
   }, [frame, hasPen]);
   return hasPen;
 }

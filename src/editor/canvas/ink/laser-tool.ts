@@ -1,4 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
+import { clearContext } from "../clear-context.ts";
 import type { GestureHandler } from "./pointer-gesture.ts";
 
 const fadeMs = 1000;
@@ -25,12 +26,7 @@ export function createLaserTool(canvas: HTMLCanvasElement): GestureHandler & { r
   function draw(nowMs: number): void {
     frame = 0;
     if (context === null) return;
-    const { clientWidth, clientHeight } = canvas;
-    const scale = devicePixelRatio;
-    if (canvas.width !== Math.round(clientWidth * scale)) canvas.width = Math.round(clientWidth * scale);
-    if (canvas.height !== Math.round(clientHeight * scale)) canvas.height = Math.round(clientHeight * scale);
-    context.setTransform(scale, 0, 0, scale, 0, 0);
-    context.clearRect(0, 0, clientWidth, clientHeight);
+    clearContext(context);
     context.strokeStyle = getComputedStyle(canvas).color;
     context.fillStyle = context.strokeStyle;
     context.lineCap = "round";

@@ -3,10 +3,12 @@ import type { Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { canvasItemCount, needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
@@ -201,16 +203,13 @@ export function useClipboardKeys(tools: CanvasTools, isEnabled: boolean): void {
       event.preventDefault();
       pasteContent(tools, text, tools.pointer.current);
     }
-    document.addEventListener("copy", onCopyOrCut);
-    document.addEventListener("cut", onCopyOrCut);
-    document.addEventListener("paste", onPaste);
-    document.addEventListener("keydown", onKeyDown);
-    return () => {
-      document.removeEventListener("copy", onCopyOrCut);
-      document.removeEventListener("cut", onCopyOrCut);
-      document.removeEventListener("paste", onPaste);
-      document.removeEventListener("keydown", onKeyDown);
-    };
+    const subscriptions = [
+      listen(document, "copy", onCopyOrCut),
+      listen(document, "cut", onCopyOrCut),
+      listen(document, "paste", onPaste),
+      listen(document, "keydown", onKeyDown),
+    ];
+    return () => callAll(subscriptions);
   }, [tools, isEnabled]);
 }
 

@@ -2,6 +2,7 @@ import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
@@ -68,9 +69,9 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
 }
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
-  const isSaturated = useSession(({ headline }) => headline?.journeys.find(({ id }) => id === journeyId)?.saturated);
+  const isSaturated = useSession(({ headline }) => findById(headline?.journeys, journeyId)?.saturated);
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
-  const sequence = useSession((state) => routingOf(state)?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence);
+  const sequence = useSession((state) => findById(routingOf(state)?.journeys, journeyId)?.flow?.sequence);
   // A component has one badge, but each call to it is a step.
   const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;
   const count = formatQuantity(lastNumber, "step");

@@ -1,7 +1,9 @@
 import { useLayoutEffect } from "react";
+import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { directionOf } from "../directional-navigation.ts";
@@ -38,8 +40,7 @@ export function useCanvasKeys(tools: CanvasTools, frame: HTMLElement | null): vo
         event.stopPropagation();
       }
     }
-    document.addEventListener("keydown", onKeyDown);
-    return () => document.removeEventListener("keydown", onKeyDown);
+    return listen(document, "keydown", onKeyDown);
   }, [tools, frame]);
 }
 
@@ -79,16 +80,13 @@ export function useSpaceHeld(tools: CanvasTools, frame: HTMLElement | null): voi
       hasDragged = true;
     };
     const releaseSpace = () => canvas.setState({ isSpaceHeld: false });
-    document.addEventListener("keydown", onKeyDown);
-    document.addEventListener("keyup", onKeyUp);
-    window.addEventListener("pointerdown", onPointerDown, true);
-    window.addEventListener("blur", releaseSpace);
-    return () => {
-      document.removeEventListener("keydown", onKeyDown);
-      document.removeEventListener("keyup", onKeyUp);
-      window.removeEventListener("pointerdown", onPointerDown, true);
-      window.removeEventListener("blur", releaseSpace);
-    };
+    const subscriptions = [
+      listen(document, "keydown", onKeyDown),
+      listen(document, "keyup", onKeyUp),
+      listen(window, "pointerdown", onPointerDown, true),
+      listen(window, "blur", releaseSpace),
+    ];
+    return () => callAll(subscriptions);
   }, [tools, frame]);
 }
 

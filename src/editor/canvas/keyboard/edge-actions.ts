@@ -13,6 +13,7 @@ import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
+import { requireEditable } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import { type NumberedCall, numberCalls, parallelCallsLabel, sequentialCallLabel } from "../edges/call-numbers.ts";
@@ -20,8 +21,7 @@ import { notifyIfDrawnOnly } from "../edges/connect-gesture.ts";
 
 /** Returns the reason that edge actions are disabled, or null if they're enabled. */
 const requireEditableEdge = (state: SessionState): string | null => {
-  if (state.saveState.state === "read-only") return "This design is read-only.";
-  return getSelectedEdge(state) === null ? "Select one connection first." : null;
+  return requireEditable(state) ?? (getSelectedEdge(state) === null ? "Select one connection first." : null);
 };
 
 /** Returns the numbered calls of the selected edge's source node, and the selected edge's own entry. */

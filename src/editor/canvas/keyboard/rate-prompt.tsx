@@ -9,6 +9,7 @@ import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx
 import { promptForRateSlice, requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { promptForRate } from "../insert/prompt-for-rate.ts";
@@ -98,7 +99,6 @@ function useFocusOnDigit(input: HTMLInputElement | null): void {
       event.stopPropagation();
       input?.focus();
     }
-    document.addEventListener("keydown", onKeyDown, true);
-    return () => document.removeEventListener("keydown", onKeyDown, true);
+    return listen(document, "keydown", onKeyDown, true);
   }, [input]);
 }

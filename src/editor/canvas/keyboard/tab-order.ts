@@ -2,6 +2,8 @@ import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { ascending, groupBy, idsOf } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem, itemIdAt } from "../focus.ts";
 import { boundsOfItems } from "../reveal-items.ts";
@@ -99,15 +101,12 @@ export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void
     const resetStep = () => {
       step = 0;
     };
-    document.addEventListener("keydown", onKeyDown);
-    document.addEventListener("keyup", resetStep);
-    frame.addEventListener("focusin", onFocusIn);
-    frame.addEventListener("focusout", onFocusOut);
-    return () => {
-      document.removeEventListener("keydown", onKeyDown);
-      document.removeEventListener("keyup", resetStep);
-      frame.removeEventListener("focusin", onFocusIn);
-      frame.removeEventListener("focusout", onFocusOut);
-    };
+    const subscriptions = [
+      listen(document, "keydown", onKeyDown),
+      listen(document, "keyup", resetStep),
+      listen(frame, "focusin", onFocusIn),
+      listen(frame, "focusout", onFocusOut),
+    ];
+    return () => callAll(subscriptions);
   }, [tools, frame]);
 }

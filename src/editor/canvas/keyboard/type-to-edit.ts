@@ -6,6 +6,7 @@ import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore } from "#src/editor/ui-store/use-session.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { startEditing } from "../text/start-editing.ts";
@@ -79,8 +80,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       session.setTool(previousTool);
     }
 
-    window.addEventListener("keydown", onKeyDown, true);
-    return () => window.removeEventListener("keydown", onKeyDown, true);
+    return listen(window, "keydown", onKeyDown, true);
   }, [tools, frame, actionStore]);
 }
 

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import { clamp } from "#src/core/util/numbers.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { clientPoint } from "../focus.ts";
 import type { FlowView } from "../react-flow-viewport.ts";
@@ -21,8 +22,7 @@ export function useWheelZoom(frame: HTMLElement | null, view: FlowView): void {
       view.zoomAt(clientPoint(event), 1.15 ** -clamp(notches, -3, 3));
     }
     const options = { capture: true, passive: false };
-    frame.addEventListener("wheel", onWheel, options);
-    return () => frame.removeEventListener("wheel", onWheel, options);
+    return listen(frame, "wheel", onWheel, options);
   }, [frame, view, isZooming]);
 }
 

@@ -3,7 +3,9 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { centerOf, distanceBetween, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
 import { ascending } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
@@ -90,12 +92,8 @@ export function usePointerPosition(element: HTMLElement | null): RefObject<Posit
     const onLeave = () => {
       position.current = null;
     };
-    element.addEventListener("pointermove", onMove);
-    element.addEventListener("pointerleave", onLeave);
-    return () => {
-      element.removeEventListener("pointermove", onMove);
-      element.removeEventListener("pointerleave", onLeave);
-    };
+    const subscriptions = [listen(element, "pointermove", onMove), listen(element, "pointerleave", onLeave)];
+    return () => callAll(subscriptions);
   }, [element]);
   return position;
 }

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import { setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";
@@ -28,8 +29,7 @@ export function useSlideKeys(slideIndex: number, slideCount: number, showSlide: 
         showSlide({ next: slideIndex + 1, previous: slideIndex - 1, first: 0, last: slideCount - 1 }[command]);
       }
     }
-    document.addEventListener("keydown", onKeyDown, true);
-    return () => document.removeEventListener("keydown", onKeyDown, true);
+    return listen(document, "keydown", onKeyDown, true);
   }, [session, slideIndex, slideCount, showSlide]);
 }
 

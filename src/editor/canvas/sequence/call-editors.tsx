@@ -18,7 +18,7 @@ import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
-import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import { parseTextSyntax, quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -58,7 +58,7 @@ export function LabelInput({ editor: { layout, edit, setPopup }, row }: CallProp
       maxLength={limits.labelLength}
       defaultValue={row.label}
       onKeyDown={(event) => {
-        if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return;
+        if (!isEnterOrEscape(event)) return;
         event.preventDefault();
         if (event.key === "Escape") event.currentTarget.value = row.label;
         event.currentTarget.blur();

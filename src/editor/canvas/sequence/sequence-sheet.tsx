@@ -8,6 +8,7 @@ import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useIsReadOnly, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { MenuAtPoint } from "#src/editor/widgets/menu.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
@@ -256,8 +257,7 @@ function useSequenceKeys(editor: SequenceEditor, actions: readonly Action[], scr
   });
   useLayoutEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    document.addEventListener("keydown", listener);
-    return () => document.removeEventListener("keydown", listener);
+    return listen(document, "keydown", listener);
   }, []);
 }
 

@@ -2,7 +2,7 @@ import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { findById, groupBy } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -67,7 +67,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
 function useSteadySequence(journeyId: string): JourneySequence | null {
   const sequence = useJourneySequence(journeyId);
   const last = useSession(({ report, reportRevision, modelRevision }) =>
-    reportRevision === modelRevision ? undefined : report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence,
+    reportRevision === modelRevision ? undefined : findById(report?.journeys, journeyId)?.flow?.sequence,
   );
   return useMemo(() => {
     if (sequence === null || sequence.meanMs !== null || last === undefined) return sequence;

@@ -40,9 +40,13 @@ export function toStored(stretch: CanvasStretch | null | undefined, { x, y }: Po
 
 /** Returns a stored box as displayed. An area, such as a region, stretches. Any other item keeps its size. */
 export function displayedBox(stretch: CanvasStretch, box: Box, isArea: boolean): Box {
-  if (!isArea) return boxAround(toDisplayed(stretch, centerOf(box)), box);
-  const start = toDisplayed(stretch, box);
-  const end = toDisplayed(stretch, bottomRightOf(box));
+  return isArea ? mapCorners(toDisplayed, stretch, box) : boxAround(toDisplayed(stretch, centerOf(box)), box);
+}
+
+/** Converts an area between stored and displayed coordinates, which changes its size. */
+export function mapCorners(convert: typeof toDisplayed, stretch: CanvasStretch, box: Box): Box {
+  const start = convert(stretch, box);
+  const end = convert(stretch, bottomRightOf(box));
   return { ...start, width: end.x - start.x, height: end.y - start.y };
 }
 

@@ -2,16 +2,16 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import {
   type Box,
-  bottomRightOf,
   boxAround,
   centerOf,
   containsPoint,
   offsetBetween,
   overlaps,
   translate,
+  zeroPoint,
 } from "#src/core/design/geometry/box.ts";
 import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
-import { type CanvasStretch, displayedBox, stretchAround, toStored } from "./canvas-stretch.ts";
+import { type CanvasStretch, displayedBox, mapCorners, stretchAround, toStored } from "./canvas-stretch.ts";
 
 /** The displayed geometry while a database is expanded. The design's positions don't change. */
 export interface Expansion {
@@ -70,7 +70,7 @@ export function expandNodes(
     const box = node.id === expansion.id ? expansion.box : displayedBox(expansion.stretch, storedBox, isArea(node));
     displayed.set(node.id, box);
     const parent = displayed.get(node.parentId ?? "");
-    const position = { x: box.x - (parent?.x ?? 0), y: box.y - (parent?.y ?? 0) };
+    const position = offsetBetween(parent ?? zeroPoint, box);
     const size = { width: box.width, height: box.height };
     const before = previous.get(node.id);
     const isSame =
@@ -92,14 +92,9 @@ export function storedMove(expansion: Expansion, id: string, dropped: Box, delta
   // The stretch follows the expanded database, which moves by the full distance unless that leaves its container.
   if (id === expansion.id) {
     const moved = translate(from, delta);
-    if (container === undefined || containsPoint(storedArea(expansion.stretch, container), moved)) return delta;
+    if (container === undefined || containsPoint(mapCorners(toStored, expansion.stretch, container), moved))
+      return delta;
   }
   const stored = toStored(expansion.stretch, to);
   return { x: Math.round(stored.x - from.x), y: Math.round(stored.y - from.y) };
-}
-
-function storedArea(stretch: CanvasStretch, box: Box): Box {
-  const start = toStored(stretch, box);
-  const end = toStored(stretch, bottomRightOf(box));
-  return { ...start, width: end.x - start.x, height: end.y - start.y };
 }

@@ -10,7 +10,7 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./first-rate-field.module.css";
 
 /** Each value is the percentage of reads. */
@@ -75,7 +75,7 @@ export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstR
       disabled={useIsReadOnly()}
       onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || submit(text)}
       onKeyDown={(event) => {
-        if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return;
+        if (!isEnterOrEscape(event)) return;
         event.preventDefault();
         event.stopPropagation();
         if (event.key === "Escape" || submit(text)) leave();

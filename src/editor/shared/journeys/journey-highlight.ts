@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -64,7 +65,7 @@ function highlightOf(session: Session): JourneyHighlight | null {
   // These views show a different state of the design, which the steps' latencies would contradict.
   if (ui.get(playbackSlice).run !== null || ui.get(blastRadiusSlice) !== null || ui.get(comparisonSlice) !== null)
     return null;
-  const flow = routingOf(state)?.journeys.find(({ id }) => id === journeyId)?.flow;
+  const flow = findById(routingOf(state)?.journeys, journeyId)?.flow;
   const isWrite = state.design.journeys.get(journeyId)?.operation === "write";
   return { journeyId, isWrite, path: flow === undefined ? null : journeySteps(flow) };
 }

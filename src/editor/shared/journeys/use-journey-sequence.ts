@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { traceSequence, withCallIndices } from "#src/core/compile/trace-routing.ts";
 import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 
@@ -13,7 +14,7 @@ export function useJourneySequence(journeyId: string): JourneySequence | null {
   const design = useDesign();
   const isCurrent = useSession(({ reportRevision, modelRevision }) => reportRevision === modelRevision);
   const reported = useSession((state) =>
-    shouldShowMetrics(state) ? state.report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence : undefined,
+    shouldShowMetrics(state) ? findById(state.report?.journeys, journeyId)?.flow?.sequence : undefined,
   );
   return useMemo(() => {
     const solved = reported && withCallIndices(design, catalog, reported);

@@ -15,6 +15,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useActions, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
@@ -246,7 +247,6 @@ function useEscapeToStop(stop: () => void): void {
       stop();
     }
     // Capture the key, because the canvas consumes it if anything is selected.
-    window.addEventListener("keydown", onKeyDown, true);
-    return () => window.removeEventListener("keydown", onKeyDown, true);
+    return listen(window, "keydown", onKeyDown, true);
   }, [stop]);
 }

@@ -1,7 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveZones, spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -105,13 +104,11 @@ function isChoice(name: string): name is EffectChoice {
   return Object.hasOwn(effectChoices, name);
 }
 
-type KindOf = (kind: string) => ComponentKind | undefined;
-
 /** Returns the scenario editor's menu choice, such as "zone-down", for a stored effect. */
-export function effectChoiceOf(design: Design, kindOf: KindOf, effect: ScenarioEffect): EffectChoice {
+export function effectChoiceOf(design: Design, effect: ScenarioEffect): EffectChoice {
   switch (effect.type) {
     case "down": {
-      const kind = kindOf(design.nodes.get(effect.target ?? "")?.kind ?? "");
+      const kind = catalog.get(design.nodes.get(effect.target ?? "")?.kind ?? "");
       if (kind?.isContainer ?? parseZoneId(effect.target ?? "") !== null) return "zone-down";
       return effect.amount === undefined ? "part-down" : "instances-down";
     }
@@ -139,12 +136,12 @@ export function spreadZonesOf(design: Design): readonly string[] {
 }
 
 /** Returns true if this type of effect can apply to the component or connection. */
-export function appliesTo(design: Design, kindOf: KindOf, choice: EffectChoice, id: string): boolean {
+export function appliesTo(design: Design, choice: EffectChoice, id: string): boolean {
   const { targetType } = effectChoices[choice];
   if (targetType === "edge") return design.edges.has(id) && design.edges.get(id)?.drawnOnly !== true;
   if (targetType === "container" && spreadZonesOf(design).includes(id)) return true;
   const node = design.nodes.get(id);
-  const kind = kindOf(node?.kind ?? "");
+  const kind = catalog.get(node?.kind ?? "");
   if (targetType === null || node === undefined || kind === undefined) return false;
   // The outage of an empty group would report no errors, as if the design had survived it.
   if (targetType === "container")
@@ -157,10 +154,10 @@ export function appliesTo(design: Design, kindOf: KindOf, choice: EffectChoice, 
 }
 
 /** Returns the items that this type of effect can apply to, in the design's order. */
-export function findEffectTargets(design: Design, kindOf: KindOf, choice: EffectChoice): readonly EffectTarget[] {
+export function findEffectTargets(design: Design, choice: EffectChoice): readonly EffectTarget[] {
   const isEdge = effectChoices[choice].targetType === "edge";
   return unique(isEdge ? design.edges.keys() : [...spreadZonesOf(design), ...design.nodes.keys()])
-    .filter((id) => appliesTo(design, kindOf, choice, id))
+    .filter((id) => appliesTo(design, choice, id))
     .map((id) => ({ id, name: isEdge ? edgeName(design, id) : nodeName(design, id) }));
 }
 
@@ -178,13 +175,8 @@ export function buildEffect(choice: EffectChoice, target?: string, forMs?: numbe
 /**
  * Changes an effect's type and resets its amount to the default. Keeps the timing, and the target if it's still valid.
  */
-export function withChoice(
-  design: Design,
-  kindOf: KindOf,
-  effect: ScenarioEffect,
-  choice: EffectChoice,
-): ScenarioEffect | null {
-  const targets = findEffectTargets(design, kindOf, choice);
+export function withChoice(design: Design, effect: ScenarioEffect, choice: EffectChoice): ScenarioEffect | null {
+  const targets = findEffectTargets(design, choice);
   const target = findById(targets, effect.target) ?? targets[0];
   if (effectChoices[choice].targetType !== null && target === undefined) return null;
   return { ...buildEffect(choice, target?.id, effect.forMs), ...definedFields({ atMs: effect.atMs }) };

@@ -1,5 +1,4 @@
 import { Trash2 } from "lucide-react";
-import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
@@ -10,7 +9,6 @@ import { choiceOrder, effectChoiceOf, effectChoices, findEffectTargets, withChoi
 import { withTimes } from "./scenario-edits.ts";
 import styles from "./scenarios.module.css";
 
-const kindOf = (kind: string) => catalog.get(kind);
 const maxSeconds = 1_000_000;
 
 interface EffectFormProps {
@@ -24,9 +22,9 @@ interface EffectFormProps {
 
 /** Edits an effect's type, target, amount, start time, and duration. */
 export function EffectForm({ design, effect, onChange, onCommit, onRemove }: EffectFormProps) {
-  const choice = effectChoiceOf(design, kindOf, effect);
+  const choice = effectChoiceOf(design, effect);
   const { amount, targetType, hasEnd } = effectChoices[choice];
-  const targets = findEffectTargets(design, kindOf, choice);
+  const targets = findEffectTargets(design, choice);
   // List the stored target even if it isn't valid for this effect type.
   const isListed = targets.some(({ id }) => id === effect.target);
   const options =
@@ -37,10 +35,10 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
         label="Effect"
         value={choice}
         options={choiceOrder
-          .filter((each) => each === choice || withChoice(design, kindOf, effect, each) !== null)
+          .filter((each) => each === choice || withChoice(design, effect, each) !== null)
           .map((each) => ({ value: each, label: effectChoices[each].label }))}
         onChange={(next) => {
-          const changed = withChoice(design, kindOf, effect, next);
+          const changed = withChoice(design, effect, next);
           if (changed !== null) onChange(changed);
         }}
       />

@@ -1,6 +1,5 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { catalog } from "#library/catalog.ts";
 import { updateScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
@@ -13,8 +12,6 @@ import { EffectForm } from "./effect-form.tsx";
 import { withEffect, withNewEffect, withoutEffect } from "./scenario-edits.ts";
 import { ScenarioTimeline } from "./scenario-timeline.tsx";
 import styles from "./scenarios.module.css";
-
-const kindOf = (kind: string) => catalog.get(kind);
 
 interface ScenarioDetailsProps {
   readonly design: Design;
@@ -89,7 +86,7 @@ export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
         size="small"
         icon={<Plus size={14} />}
         onClick={() => {
-          save(`Add an effect to ${title}`, withNewEffect(design, kindOf, scenario, runMs));
+          save(`Add an effect to ${title}`, withNewEffect(design, scenario, runMs));
           setExpandedIndex(effects.length);
         }}
       >

@@ -1,9 +1,6 @@
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { choiceOrder, findEffectTargets, withChoice } from "./effect-choices.ts";
 import { snapMs } from "./scenario-timeline-bars.ts";
-
-type KindOf = (kind: string) => ComponentKind | undefined;
 
 export function withEffect(scenario: Scenario, index: number, effect: ScenarioEffect): Scenario {
   return { ...scenario, effects: (scenario.effects ?? []).map((other, at) => (at === index ? effect : other)) };
@@ -17,11 +14,11 @@ export function withoutEffect(scenario: Scenario, index: number): Scenario {
 const minEffectMs = 10_000;
 
 /** Adds the first type of effect that applies to this design, in the middle third of the run. */
-export function withNewEffect(design: Design, kindOf: KindOf, scenario: Scenario, runMs: number): Scenario {
+export function withNewEffect(design: Design, scenario: Scenario, runMs: number): Scenario {
   const third = Math.max(minEffectMs, snapMs(runMs / 3, runMs));
-  const choice = choiceOrder.find((each) => findEffectTargets(design, kindOf, each).length > 0) ?? "traffic";
+  const choice = choiceOrder.find((each) => findEffectTargets(design, each).length > 0) ?? "traffic";
   const times = { type: "traffic", atMs: third, forMs: third } as const;
-  const effect = withChoice(design, kindOf, times, choice);
+  const effect = withChoice(design, times, choice);
   return { ...scenario, effects: [...(scenario.effects ?? []), effect ?? { ...times, amount: 3 }] };
 }
 

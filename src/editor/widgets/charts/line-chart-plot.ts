@@ -29,10 +29,12 @@ const TOKENS = [
   "--line",
   "--line-soft",
   "--panel",
+  "--load-text",
+  "--near-text",
+  "--over-text",
 ] as const;
-const TEXT_TOKENS = ["--load-text", "--near-text", "--over-text"] as const;
 
-type ChartColors = Readonly<Record<(typeof TOKENS)[number] | (typeof TEXT_TOKENS)[number], string>>;
+type ChartColors = Readonly<Record<(typeof TOKENS)[number], string>>;
 
 const LINE_COLOR: Readonly<Record<LineTone, keyof ChartColors>> = {
   load: "--load",
@@ -67,22 +69,6 @@ function textWidth(text: string): number {
   if (context === null) return text.length * 6.5;
   context.font = AXIS_FONT;
   return context.measureText(text).width;
-}
-
-/** Draws text with a background-colored outline, so that it stays readable over lines. */
-function drawOutlinedText(
-  plot: uPlot,
-  text: string,
-  x: number,
-  y: number,
-  colors: ChartColors,
-  pixelRatio: number,
-): void {
-  plot.ctx.lineJoin = "round";
-  plot.ctx.lineWidth = 4 * pixelRatio;
-  plot.ctx.strokeStyle = colors["--panel"];
-  plot.ctx.strokeText(text, x, y);
-  plot.ctx.fillText(text, x, y);
 }
 
 function drawBand(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
@@ -144,7 +130,13 @@ function drawTarget(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixel
   const markers = (spec.markers ?? []).map((marker) => plot.valToPos(marker.x, "x", true));
   const width = ctx.measureText(spec.target.label).width;
   const start = findLabelStart(bbox.left + 4 * pixelRatio, width, markers, 5 * pixelRatio, bbox.left + bbox.width);
-  drawOutlinedText(plot, spec.target.label, start, y - 3 * pixelRatio, colors, pixelRatio);
+  const baseline = y - 3 * pixelRatio;
+  // An outline in the background color keeps the label readable over lines.
+  ctx.lineJoin = "round";
+  ctx.lineWidth = 4 * pixelRatio;
+  ctx.strokeStyle = colors["--panel"];
+  ctx.strokeText(spec.target.label, start, baseline);
+  ctx.fillText(spec.target.label, start, baseline);
 }
 
 /** Pixels reserved above the plot for marker labels and their leader lines. */
@@ -247,7 +239,7 @@ export function drawLineChart(
   size: { readonly width: number; readonly height: number },
   events: PlotEvents,
 ): PlotHandle {
-  const colors = { ...readTokens(host, TOKENS), ...readTokens(host, TEXT_TOKENS) };
+  const colors = readTokens(host, TOKENS);
   let spec = initialSpec;
   let layout = computeLayout(spec);
   const isLogY = spec.yAxis.scale === "log";

@@ -137,16 +137,6 @@ export function findLabelStart(
 
 /** Spreads labels at least `gap` apart, keeping them in order and between `low` and `high`. */
 export function spreadLabels(preferred: readonly number[], gap: number, low: number, high: number): readonly number[] {
-  const order = preferred.map((at, index) => ({ at, index })).sort((a, b) => a.at - b.at);
-  const placed: { at: number; index: number }[] = [];
-  for (const { at, index } of order) {
-    const previous = placed.at(-1);
-    placed.push({ index, at: Math.max(at, low, previous === undefined ? low : previous.at + gap) });
-  }
-  let limit = high;
-  for (const label of placed.reverse()) {
-    label.at = Math.min(label.at, limit);
-    limit = label.at - gap;
-  }
-  return placed.sort((a, b) => a.index - b.index).map((label) => label.at);
+  const labels = preferred.map((at) => ({ at, width: 0 }));
+  return layoutLabelRow(labels, gap, low, high);
 }

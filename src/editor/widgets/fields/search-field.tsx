@@ -1,6 +1,7 @@
 import { Search, X } from "lucide-react";
 import { type ComponentPropsWithRef, useLayoutEffect, useRef } from "react";
 import { Kbd } from "../kbd.tsx";
+import { listen } from "../listen.ts";
 import { isComposing, matchShortcut } from "../shortcuts.ts";
 import styles from "./field.module.css";
 import searchStyles from "./search-field.module.css";
@@ -33,8 +34,7 @@ export function SearchField({ label, value, onChange, hintKey, placeholder, inpu
       // Select the text, so that typing starts a new search.
       input.current?.select();
     }
-    document.addEventListener("keydown", onKeyDown);
-    return () => document.removeEventListener("keydown", onKeyDown);
+    return listen(document, "keydown", onKeyDown);
   }, [hintKey]);
   return (
     <search className={styles["box"]}>

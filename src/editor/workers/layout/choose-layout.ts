@@ -3,6 +3,7 @@ import { cardScales } from "#src/core/appearance/card-layout.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { offsetBetween } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
 import { nodeSize, tightGaps } from "#src/core/design/node-sizes.ts";
@@ -141,7 +142,7 @@ function placementOf(design: Design, boxes: Boxes): LayoutResult {
   for (const { id, kind, parent = "", collapsed } of design.nodes.values()) {
     const [box, origin] = [boxes.get(id), boxes.get(parent) ?? { x: 0, y: 0 }];
     if (box === undefined) continue;
-    positions.set(id, { x: box.x - origin.x, y: box.y - origin.y });
+    positions.set(id, offsetBetween(origin, box));
     if (isContainer(kind) && collapsed !== true) sizes.set(id, { width: box.width, height: box.height });
   }
   return { positions, sizes };
