@@ -39,8 +39,8 @@ it.each(["60, 40", "60, 30, 20"])("rejects the split %s among three targets", (t
 });
 
 it("keeps the question on screen first while it's open, even if it no longer matters", () => {
-  const firstOf = (cdn: string, keptId?: string): string | undefined =>
-    questionsOf(solve(sketchFrom(`${gateway}; admins reads 1/s -> ${cdn} -> s3`)), [], keptId)[0]?.type;
+  const firstOf = (cdn: string, pinnedId?: string): string | undefined =>
+    questionsOf(solve(sketchFrom(`${gateway}; admins reads 1/s -> ${cdn} -> s3`)), [], pinnedId)[0]?.type;
   expect(firstOf("cdn")).toBe("split");
   expect(firstOf("cdn", "hit-ratio:cdn")).toBe("hit-ratio");
   expect(firstOf("cdn 60% hit rate", "hit-ratio:cdn")).toBe("split");

@@ -12,12 +12,16 @@ function withAnswer(design: Design, text: string): Design | null {
   return edited.ok ? finishEdit(design, edited.value) : null;
 }
 
-export function questionsOf(state: SolvedState, inputs: readonly RankedInput[], keptId?: string): readonly Question[] {
+export function questionsOf(
+  state: SolvedState,
+  inputs: readonly RankedInput[],
+  pinnedId?: string,
+): readonly Question[] {
   const syntax: AnswerSyntax = {
     write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
     apply: (text) => withAnswer(state.design, text),
   };
-  return findQuestions(state, inputs, syntax, keptId);
+  return findQuestions(state, inputs, syntax, pinnedId);
 }
 
 /** Returns the result of a typed answer, with the traffic of these connections. Null if it doesn't apply. */

@@ -65,7 +65,7 @@ async function openHome(browser: Browser, url: string) {
   const page = await browser.newPage();
   await page.addInitScript(markInputsAndTiles);
   await page.goto(url);
-  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await readWhenIdle(page, clock);
 
   async function timeToTiles(act: () => Promise<void>, pick = Math.max): Promise<number> {

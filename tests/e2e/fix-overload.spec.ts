@@ -103,4 +103,13 @@ test("by keyboard, a user overloads a new database and applies each fix", async 
   await raiseLoad();
   await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
   await expectAccessible(page, "an overload with its fixes");
+
+  await test.step("keeping the load gives the previewed answer", async () => {
+    const previewed = await answer(page).innerText();
+    await tabTo(page.getByRole("button", { name: "Keep load" }), "Tab");
+    await page.keyboard.press("Enter");
+    await expect(loadSlider(page)).toHaveAttribute("aria-valuenow", "1");
+    await expect(loadField(page)).toHaveValue("12,000");
+    await expect(answer(page)).toHaveText(previewed, { useInnerText: true });
+  });
 });

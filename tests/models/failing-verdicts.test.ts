@@ -232,7 +232,12 @@ describe("a timeout below every capacity limit", () => {
         `users reads 100/s p99 < 200ms 99.9% availability -> api\nstaff reads 5/s -> aws api gateway -> ${slow}`,
       ),
     );
-    expect(tiles.availability).toMatchObject({ value: "0%", status: "missed" });
+    expect(tiles.availability).toMatchObject({
+      value: "4.8%",
+      subject: "Staff: reads",
+      detail: ", 100% fail",
+      status: "missed",
+    });
     expect(tiles.latency.subject).toBe("Staff: reads");
   });
 

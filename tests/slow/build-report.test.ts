@@ -134,7 +134,7 @@ describe("the report's first page", () => {
     expect(title).toBe("# URL shortener");
     expect(line).toMatch(/^2026-12-22 · 1× peak load · design [\da-f]{8} · Plimsoll \d+\.\d+\.\d+$/);
     expect(verdict).toBe(
-      "**PASS: Handles 38,200 req/s and meets all 4 SLOs. The latency SLO of Follow a link is the first limit, at about 70,000.**",
+      "**PASS: Handles 38,200 req/s and meets all 4 SLOs. The latency SLO of Follow a link is the first limit, at about 70,000. Redirect API is the bottleneck.**",
     );
     expect(reportFor(design)).toMatch(
       /\| Max throughput \| p99 latency \| Availability \| Monthly cost \|\n.*\n\| 70,000 req\/s \| /,

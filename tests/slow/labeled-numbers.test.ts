@@ -121,7 +121,10 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
     .map(({ id }) => journeyName(design, id))
     .find((name) => latency.at(-1)?.startsWith(`${name}, `));
   const p99 = cellOf(journeys, slowest, "p99");
-  expect.soft(/^[\d,.]+ \S+/.exec(latency.slice(1).join(" "))?.[0] ?? "–", "p99").toBe(p99);
+  // If an overload fails requests, the tile has the p99 of the others in its details.
+  const latencyDetails = normalize(headlineTiles(design, report, null).latency.description ?? "");
+  const ofOthers = /succeed have a p99 latency of ([\d,.]+ \S+)\./.exec(latencyDetails)?.[1];
+  expect.soft(/^[\d,.]+ \S+/.exec(latency.slice(1).join(" "))?.[0] ?? ofOthers ?? "–", "p99").toBe(p99);
   const availabilities = journeys.slice(1).map(([name]) => shorten(cellOf(journeys, name, "Availability")));
   // If requests fail, the tile has the availability in its details.
   const { description = "" } = headlineTiles(design, report, null).availability;

@@ -8,6 +8,7 @@ import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { templateDesign } from "../support/io/sample-designs.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sampleOf } from "../support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -93,6 +94,11 @@ describe("the lead fixes", () => {
   test("give advice without an edit if no change meets the SLO", () => {
     const fixes = leadFixes(solveText("users 500/s p99 < 5ms -> api -> postgres"));
     expect(fixes).toMatchObject([{ title: "Reduce the processing time of API", edits: [] }]);
+  });
+
+  test("name the cause if errors miss an SLO", async () => {
+    const fixes = leadFixes(solve(await templateDesign("local-disks")));
+    expect(fixes).toMatchObject([{ outcome: expect.stringContaining("can't find files") }]);
   });
 
   test.each(sampleOf(realisticDesigns, 3))("give what they promise for $id at twice its capacity", ({ open }) => {

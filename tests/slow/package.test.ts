@@ -184,7 +184,7 @@ describe("installed from a tarball", () => {
       name: "save_design",
       arguments: { design: "web 9/s -> api", file: "new.plimsoll.json" },
     });
-    expect(content).toMatchObject([{ text: expect.stringContaining("Max throughput") }, { mimeType: "image/png" }]);
+    expect(content).toMatchObject([{ text: expect.stringContaining("Handles 9") }, { mimeType: "image/png" }]);
     expect(read("new.plimsoll.json")).toContain('"service"');
     expect(JSON.stringify(await client.readResource({ uri: "plimsoll://syntax" }))).toContain("# Text syntax");
   });

@@ -75,6 +75,9 @@ interface Advice {
  */
 export function manualActions({ design, catalog }: SolvedState, report: AnalysisReport): readonly ManualAction[] {
   const capacity = capacityAdvice(design, report);
+  // If requests fail with every component up, neither lower latency nor redundancy meets an SLO.
+  const cause = report.risks.find(({ severity, rule }) => severity === "critical" && !rule.startsWith("target."));
+  if (capacity === null && report.verdict.failing !== undefined && cause !== undefined) return [preventionOf(cause)];
   const missed = missedSlos(report.verdict);
   const worstOfEachType = missed.filter((slo) => missed.find(({ type }) => type === slo.type) === slo);
   const advice =

@@ -3,7 +3,7 @@ import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } 
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import type { PanePage } from "#src/editor/session/pane-pages.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
@@ -33,6 +33,7 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
   const session = useSessionCommands();
   const { label, value, unit, likely, spread, status, subject = "", detail, description, metric } = tile;
   const isAlert = !isQuiet && (status === "near" || status === "missed");
+  const isPerJourney = useSession(({ design }) => metric?.of === "journey" && design.journeys.size > 1);
   const details = (
     <span className={styles["details"]}>
       <b>{subject + detail}</b> {description} <Suspense>{metric && <Formula metric={metric} />}</Suspense>
@@ -53,6 +54,11 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
             {value}
             {unit === "" ? null : <small> {unit}</small>}
           </span>{" "}
+          {isPerJourney && (
+            <bdi aria-hidden="true" className={styles["journey"]}>
+              {subject}
+            </bdi>
+          )}
           {spread && <span className={styles["range"]} style={bandOf(spread)} />}
           <VisuallyHidden>
             {likely} {statusLabels[status]}

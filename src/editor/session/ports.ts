@@ -251,7 +251,7 @@ export type BackgroundAnalysisQuery =
       readonly type: "questions";
       readonly load: number;
       readonly inputs: readonly RankedInput[];
-      readonly keptId?: string | undefined;
+      readonly pinnedId?: string | undefined;
     }
   | (Conditions & { readonly type: "whatIf" | "backing" | "fixes" })
   | (Conditions & { readonly type: "nodeFixes"; readonly node: string })

@@ -127,7 +127,7 @@ function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
           onCommit={(high) => onRangeChange([range?.[0] ?? likely, toFileUnit(high, unit)])}
         />
       </div>
-      <p>The likely range of each metric uses these bounds. The Assumptions tab shows which input matters most.</p>
+      <p>The likely range of each metric uses these bounds. All assumptions shows which input matters most.</p>
       {range === undefined ? null : (
         <Button size="small" onClick={onRemove}>
           Remove range

@@ -127,7 +127,7 @@ async function computeResult(
       const { previewAnswer, questionsOf } = await import("#src/io/design-questions.ts");
       return type === "guess"
         ? previewAnswer(solve(), question.text, question.edges)
-        : questionsOf(solve(), question.inputs, question.keptId);
+        : questionsOf(solve(), question.inputs, question.pinnedId);
     }
     case "machines":
       return tryMachines(design, catalog, question);

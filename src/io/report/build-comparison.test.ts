@@ -35,7 +35,7 @@ test("the headline gives the direction of a change to an overloaded design", () 
 
 test("the verdicts and the table round max throughput alike", () => {
   const markdown = markdownOf(buildComparison(withoutSlo(3125), withoutSlo(3165), "").blocks);
-  expect(markdown).toMatch(/Before:.*3,120\sreq.*After:.*3,160\sreq.*3,120\/s.*3,160\/s/s);
+  expect(markdown).toMatch(/Before:.*about 3,120\..*After:.*about 3,160\..*3,120\/s.*3,160\/s/s);
 });
 
 test("a comparison reports only what changed, and detects a regression", () => {

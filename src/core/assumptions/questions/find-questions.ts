@@ -29,21 +29,21 @@ const maxTrafficRows = 3;
  * Finds the open decisions that matter most, with the result of each answer. Candidates are ranked by estimates, and
  * only the best are solved. Each answer is solved from its text, so applying the text gives that result.
  * @param inputs the most uncertain inputs, from the likely ranges
- * @param keptId the question on screen, which comes first while it's open, however little it matters
+ * @param pinnedId the question on screen, which comes first while it's open, however little it matters
  */
 export function findQuestions(
   state: SolvedState,
   inputs: readonly RankedInput[],
   syntax: AnswerSyntax,
-  keptId?: string,
+  pinnedId?: string,
 ): readonly Question[] {
   const budget = trialBudget(state, maxVariants, 2);
   // A question has at least two answers.
   if (budget.remaining < 2) return [];
   const estimator = new ImpactEstimator(state);
-  const matters = ({ id, impact, doubt }: Candidate): boolean => id === keptId || (impact >= minImpact && doubt > 0);
+  const matters = ({ id, impact, doubt }: Candidate): boolean => id === pinnedId || (impact >= minImpact && doubt > 0);
   // A long chain adds up to more than 100%, but it's still one decision.
-  const priorityOf = ({ id, impact, doubt }: Candidate): number => (id === keptId ? 2 : doubt * Math.min(1, impact));
+  const priorityOf = ({ id, impact, doubt }: Candidate): number => (id === pinnedId ? 2 : doubt * Math.min(1, impact));
   const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)];
   const found: (Candidate & { readonly solved: Question })[] = [];
   for (const candidate of candidates.filter(matters).sort(descending(priorityOf))) {

@@ -10,7 +10,14 @@ import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { digitsOfLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { required } from "#src/core/util/required.ts";
 import { hasAssumedLimit } from "../assumed-limits.ts";
-import { formatMaxThroughput, isLimitPending, limitsOf, peakRateOf, unlimitedUpTo } from "../headline-metrics.ts";
+import {
+  bottleneckOf,
+  formatMaxThroughput,
+  isLimitPending,
+  limitsOf,
+  peakRateOf,
+  unlimitedUpTo,
+} from "../headline-metrics.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
   describePartialCoverage,
@@ -183,5 +190,7 @@ function describeFirstLimit(design: Design, report: HeadlineReport, rate: string
   const demand = findById(report.nodes, loadLimit.node)?.demandPerSecond;
   const isWhole = demand === undefined || formatRateOf(demand) === rate;
   const limit = isWhole ? withoutUnitOf(rate, formatMaxThroughput(report)) : `${formatMaxThroughput(report)} in total`;
-  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? "no more than" : "about"} ${limit}.`;
+  const bottleneck = loadLimit.node === null ? bottleneckOf(report) : null;
+  const cause = bottleneck === null ? "" : ` ${nodeName(design, bottleneck)} is the bottleneck.`;
+  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? "no more than" : "about"} ${limit}.${cause}`;
 }

@@ -20,7 +20,7 @@ export function useQuestions(round?: Round): Questions {
   const query = { type: "questions", load, inputs } as const;
   // Moving to another question doesn't outdate the results, whichever question they kept.
   const isCurrent = useSession((state) => currentResult(state, { ...result?.question, ...query }) !== undefined);
-  useBackgroundAnalysis({ ...query, keptId: round && progress.remaining[0]?.id }, isRanked && !isCurrent);
+  useBackgroundAnalysis({ ...query, pinnedId: round && progress.remaining[0]?.id }, isRanked && !isCurrent);
   if (status === "unavailable") return { ...progress, status };
   if (failure !== null) return { ...progress, status: "failed" };
   return { ...progress, status: isCurrent ? "current" : "pending" };

@@ -23,9 +23,11 @@ export function FixList({ nodeId }: FixListProps) {
   const failure = useSession((state) => state[subject.type].failure);
   // The placeholder keeps the height of the last list, so that the content below stays still while the user edits.
   const height = useRef<number>(undefined);
-  const wasEmpty = useRef(false);
+  const wasEmpty = useRef(true);
+  // An overload almost always has a fix, but a refinement can still clear a missed SLO.
+  const expectsFixes = useSession(({ headline }) => node !== undefined || headline?.verdict.overloaded === true);
   if (fixes !== undefined) wasEmpty.current = fixes.length === 0;
-  if (wasEmpty.current) return null;
+  if (wasEmpty.current && (fixes !== undefined || !expectsFixes)) return null;
   if (fixes === undefined) {
     return (
       <p className={styles["pending"]} style={{ minHeight: height.current }} aria-busy={failure === null}>
