@@ -34,7 +34,7 @@ test("convert imports a file with the .env next to it, and updates the design fr
 
 test("compare fails if a lower CPU limit overloads the design", () => {
   const { status, stdout } = runCli(["compare", before, after, "--rate", "100", "--check"]);
-  expect(stdout).toMatch(/Cannot handle peak load.*Max throughput: 50\sreq\/s.*1 new risk.*api: CPU limit 2 → 0\.1/s);
+  expect(stdout).toMatch(/Cannot handle peak load.*handles about 50\..*1 new risk.*api: CPU limit 2 → 0\.1/s);
   expect(status).toBe(1);
 });
 

@@ -1,3 +1,4 @@
+import { openJourney } from "./support/analysis-pane.ts";
 import type { Page } from "@playwright/test";
 import {
   captureDownload,
@@ -39,6 +40,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
     if (request.url().includes("export-files")) exporterRequests.push(request.url());
   });
   await openTemplate(page, title);
+  await openJourney(page, "Read a record");
   expect(exporterRequests).toEqual([]);
   const png1x = await exportFile(page, "Export as PNG");
   expect(exporterRequests).toHaveLength(1);
@@ -154,6 +156,7 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
 
 test("Share exports the open sequence as an image and as Mermaid", async ({ page }) => {
   await openTemplate(page, title);
+  await openJourney(page, "Read a record");
   await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });

@@ -9,6 +9,7 @@ test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1440, 
 
 const database = "Relational database";
 const loadField = (page: Page) => page.getByRole("textbox", { name: "Load", exact: true });
+const loadRate = async (page: Page) => Number((await loadField(page).inputValue()).replaceAll(",", ""));
 
 interface Input {
   raiseLoad(): Promise<void>;
@@ -23,7 +24,7 @@ async function applyEachFix(page: Page, input: Input) {
     await input.raiseLoad();
     await expect(answer(page)).toContainText(`${database} is overloaded.`);
     await expect(fixes).toHaveCount(3);
-    const load = await loadField(page).inputValue();
+    const load = (await loadRate(page)).toLocaleString("en-US");
     const promised = await numberIn(fixes.nth(index).getByText(/% utilization, \+\$/));
     await input.activate(fixes.nth(index).getByRole("button", { name: /^Apply/ }));
     await expect(answer(page)).toContainText(`Handles ${load}`);
@@ -61,8 +62,7 @@ test("by mouse, a user overloads a new database and applies each fix with one cl
       const { x, y, width, height } = await boxOf(loadSlider(page));
       await loadSlider(page).hover();
       await page.mouse.down();
-      const rate = async () => Number((await loadField(page).inputValue()).replaceAll(",", ""));
-      for (let offset = 0; (await rate()) < 8000; offset += 8)
+      for (let offset = 0; (await loadRate(page)) < 8000; offset += 8)
         await page.mouse.move(x + width / 2 + offset, y + height / 2);
       await page.mouse.up();
     },
@@ -72,6 +72,8 @@ test("by mouse, a user overloads a new database and applies each fix with one cl
 });
 
 test("by keyboard, a user overloads a new database and applies each fix", async ({ page }) => {
+  // Four overloads and an accessibility scan take most of the default timeout.
+  test.slow();
   await openEmptyDesign(page);
   for (const name of ["Client", "Service", database]) await addComponent(page, name);
   await expect(connections(page)).toHaveCount(2);

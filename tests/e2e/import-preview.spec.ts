@@ -64,7 +64,7 @@ test.describe("on a first visit", () => {
     await page.keyboard.type("1000");
     await expect(preview(page)).toContainText("Traffic reaches 8 of 8 components");
     await preview(page).getByRole("button", { name: "Import 9 components" }).click();
-    await expect(answer(page)).toContainText(/is (the first limit|overloaded)/);
+    await expect(answer(page)).toContainText(/Stripe gets 100\sreq\/s, and its quota is 100/);
     expect((await onlyDesign(page)).journeys).toMatchObject([{ ratePerSecond: 900 }, { ratePerSecond: 100 }]);
     await expectNoSecrets(page);
   });

@@ -49,12 +49,8 @@ test("what-if.md", async ({ page }) => {
 
 test("routes.md", async ({ page }) => {
   await openTemplate(page, "Food delivery app");
+  await journeyRow(page, "Place an order").click();
   await page.getByRole("radio", { name: "Sequence" }).click();
-  await page
-    .getByRole("region", { name: "Selected journey" })
-    .getByRole("button", { name: /^Journey/ })
-    .click();
-  await page.getByRole("menuitemcheckbox", { name: "Place an order" }).click();
   await page.getByRole("option", { name: /slowest/ }).click({ position: { x: 36, y: 18 } });
   await saveScreenshot(page, "images/sequence.png");
 });
