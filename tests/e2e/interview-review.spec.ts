@@ -116,7 +116,7 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([8, 8]);
   for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Junior.*Next steps.*Reference design/s);
   for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
-    expect(text).toMatch(/Max throughput: [\d,]+\sreq\/s \(1\.\d+× peak\)/);
+    expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
   expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
   await page.keyboard.press("Escape");
   await dropFile(page, "Short links.html", html);

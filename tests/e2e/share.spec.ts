@@ -82,7 +82,7 @@ test("a share link opens an interactive design and stores nothing until the user
     await page.goto(`http://127.0.0.1:${port}/`);
     const embedded = page.frameLocator("iframe");
     await expect(embedded.getByRole("img")).toHaveAccessibleName(/Bottleneck/);
-    await expect(embedded.getByRole("status")).toContainText("peak load");
+    await expect(embedded.getByRole("status")).toContainText("is the first limit");
     await expect(embedded.getByRole("link")).toHaveJSProperty("href", link);
   } finally {
     wiki.close();
