@@ -1,5 +1,5 @@
-import { openJourney } from "./support/analysis-pane.ts";
 import type { Page } from "@playwright/test";
+import { openJourney } from "./support/analysis-pane.ts";
 import {
   captureDownload,
   componentNode,

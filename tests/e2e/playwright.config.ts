@@ -29,7 +29,8 @@ export default defineConfig({
   // Retry once, because a page can stall for seconds on a shared machine. The summary lists every retried test.
   retries: 1,
   workers: 2,
-  timeout: 60_000,
+  // This only catches hangs. The longest flows take 50 s on two shared cores.
+  timeout: 90_000,
   expect: { timeout: 10_000 },
   use: {
     baseURL: baseUrl,

@@ -50,6 +50,6 @@ export function fitRow([rate, status]: NumberRow, level: NodeDetailLevel): Numbe
   return status.state === undefined ? [shortRate, null] : [null, status];
 }
 
-export function metricWidth(metric: CardMetric | null, size: number): number {
+function metricWidth(metric: CardMetric | null, size: number): number {
   return metric === null ? 0 : textWidth(formatCardMetric(metric), size, 600);
 }

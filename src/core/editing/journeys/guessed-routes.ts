@@ -5,7 +5,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatHandlers, handledByOf } from "./handled-by.ts";
 
-export function isRouteGuessed(design: Design, journeyId: string): boolean {
+function isRouteGuessed(design: Design, journeyId: string): boolean {
   return handledByOf(design, journeyId)?.isGuess === true;
 }
 
