@@ -102,7 +102,7 @@ test("getting-started.md and analysis.md", async ({ page }) => {
   await test.step("ask a question, and export a report", async () => {
     await riskCard.getByRole("button", { name: "Apply fix" }).click();
     const panel = await openQuestion(page, "Traffic spikes");
-    for (const text of ["Shop API is overloaded", "Scale Shop API", "Raise the Stripe quota"])
+    for (const text of ["Shop API is overloaded", "instances of Shop API", "Request a quota increase"])
       await expect(panel).toContainText(text);
     await panel.getByRole("button", { name: "Save", exact: true }).click();
     await page.evaluate(
