@@ -12,12 +12,12 @@ import { isEdgeOffSlide, isUnchangedEdge } from "./canvas-edge-appearance.ts";
 import styles from "./edge.module.css";
 import { type BundleStyle, type EdgeBundle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 import { lineClassName, stateProps } from "./edge-line.tsx";
-import { useEdgeStates } from "./use-edge-states.ts";
+import { useEdgeStateLookup } from "./use-edge-state-lookup.ts";
 
 /** Renders many edges as a few SVG paths when zoomed out. Screen readers get the edges from the canvas outline. */
 export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edges: readonly FlowEdge[] }) {
   const { canvas } = useCanvasTools();
-  const stateOf = useEdgeStates();
+  const stateOf = useEdgeStateLookup();
   const comparison = useUi(comparisonSlice);
   const slide = useUi(presentationSlice);
   const edgeStyles = new Map<string, BundleStyle>();

@@ -19,7 +19,7 @@ import styles from "../edges/edge.module.css";
 import { EdgeLabels, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
 import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
-import { useEdgeStates } from "../edges/use-edge-states.ts";
+import { useEdgeStateLookup } from "../edges/use-edge-state-lookup.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { groupsHiding } from "./hidden-selection.ts";
 import { setGroupsCollapsed } from "./toggle-groups.ts";
@@ -40,7 +40,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const isEditing = useCanvas(({ renaming }) => renaming === id);
   const hasMetrics = useSession(shouldShowMetrics);
   const isLive = useUi(playbackSlice, ({ live }) => live !== null);
-  const stateOf = useEdgeStates();
+  const stateOf = useEdgeStateLookup();
   const isUnchanged = useUi(comparisonSlice, (comparison) =>
     edges.every((edge) => isUnchangedEdge(comparison, edge.id, edge.target)),
   );

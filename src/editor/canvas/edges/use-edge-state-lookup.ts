@@ -10,7 +10,7 @@ import { nodeReport } from "../report-by-id.ts";
 import { blastEdgeState, displayedEdgeState, liveEdgeState } from "./canvas-edge-appearance.ts";
 
 /** Returns a function that gives any connection's displayed state, for components that draw several connections. */
-export function useEdgeStates(): (edge: DesignEdge) => EdgeState {
+export function useEdgeStateLookup(): (edge: DesignEdge) => EdgeState {
   const headline = useSession((state) => state.headline);
   const hasMetrics = useSession(shouldShowMetrics);
   const live = useUi(playbackSlice, (state) => state.live);
