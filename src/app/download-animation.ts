@@ -1,5 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
+import { palettes } from "#src/core/appearance/palette.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
@@ -13,7 +14,6 @@ import { availableUntilMs } from "#src/editor/ui-store/playback.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { renderAnimation } from "#src/editor/workers/animation/render-animation.ts";
 import { importLogos } from "#src/io/logos/import-logos.ts";
-import { palettes } from "#src/io/svg/palette.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
 const maxPixels = 1_000_000;

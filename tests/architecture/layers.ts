@@ -50,7 +50,7 @@ export const layers: readonly Layer[] = [
     name: "design",
     files: /^src\/core\/design\//,
     mayImport: ["util"],
-    packages: ["jsonc-parser", "valibot"],
+    packages: ["jsonc-parser", "marked", "valibot"],
     isPure: true,
   },
   { name: "engine", files: /^src\/core\/engine\//, mayImport: ["util"], isPure: true },

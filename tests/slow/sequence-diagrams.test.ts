@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { analysisOf } from "#src/api/results.ts";
+import { palettes } from "#src/core/appearance/palette.ts";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import { type SequenceLayout, sequenceFonts } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -8,7 +9,6 @@ import { once } from "#src/core/util/once.ts";
 import { readSvgSize } from "#src/io/image-size.ts";
 import { textArea } from "#src/io/report/page-layout.ts";
 import { sequenceBlocks } from "#src/io/report/sections/sequences.ts";
-import { palettes } from "#src/io/svg/palette.ts";
 import { drawSequence } from "#src/io/svg/sequence/draw-sequence.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 

@@ -2,6 +2,7 @@ import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Change, RecordChange, TableChange } from "./change.ts";
 import type { TableName } from "./document.ts";
+import { boxStyleFields, lineStyleFields } from "./style/style-schema.ts";
 
 /**
  * The reach of an edit: only the diagram's appearance, text in findings (names and reasons), or the computed metrics.
@@ -17,11 +18,17 @@ interface TableScope {
   readonly fields: Readonly<Record<string, ChangeScope>>;
 }
 
+const styleScopes: TableScope["fields"] = Object.fromEntries(
+  Object.keys({ ...boxStyleFields, ...lineStyleFields }).map((key) => [key, "drawing"]),
+);
+
 const scopesByTable: Readonly<Record<TableName, TableScope>> = {
-  journeys: { recordScope: "metrics", fields: { name: "text", measurements: "drawing" } },
+  journeys: { recordScope: "metrics", fields: { name: "text", measurements: "drawing", numbered: "drawing" } },
   nodes: {
     recordScope: "metrics",
     fields: {
+      ...styleScopes,
+      description: "drawing",
       position: "drawing",
       size: "drawing",
       product: "drawing",
@@ -36,7 +43,10 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       failureAnswers: "text",
     },
   },
-  edges: { recordScope: "metrics", fields: { route: "drawing", from: "drawing", imported: "drawing", name: "text" } },
+  edges: {
+    recordScope: "metrics",
+    fields: { ...styleScopes, color: "drawing", route: "drawing", from: "drawing", imported: "drawing", name: "text" },
+  },
   annotations: { recordScope: "drawing", fields: {} },
   scenarios: { recordScope: "metrics", fields: { name: "text" } },
   decisions: { recordScope: "text", fields: {} },

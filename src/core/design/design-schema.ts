@@ -5,7 +5,6 @@ import {
   type Annotation,
   type Arrivals,
   type ArrowEnd,
-  colors,
   type Decision,
   type DesignEdge,
   type DesignImage,
@@ -47,6 +46,8 @@ import {
   rulesByName,
   settingRange,
 } from "./schema-builders.ts";
+import { shapes } from "./style/style.ts";
+import { boxStyleFields, colorField, lineStyleFields } from "./style/style-schema.ts";
 import { traitsSchema } from "./traits.ts";
 
 export const currentVersion = 1;
@@ -140,6 +141,7 @@ export const journeySchema = recordOf({
   priority: v.exactOptional(choice(priorities)),
   keywords: v.exactOptional(listOf(label, 200)),
   route: v.exactOptional(routeSchema),
+  numbered: v.exactOptional(flag),
   imported: v.exactOptional(freeSettings),
   quota: v.exactOptional(quotaSchema),
   ranges: v.exactOptional(recordOf({ ratePerSecond: v.exactOptional(settingRange) })),
@@ -161,6 +163,8 @@ export const nodeSchema = recordOf({
   parent: v.exactOptional(idSchema),
   position: v.exactOptional(positionSchema),
   size: v.exactOptional(sizeSchema),
+  shape: v.exactOptional(choice(shapes)),
+  description: v.exactOptional(longText),
   reason: v.exactOptional(longText),
   settings: v.exactOptional(freeSettings),
   guessed: v.exactOptional(rulesByName),
@@ -171,7 +175,8 @@ export const nodeSchema = recordOf({
   estimated: v.exactOptional(freeSettings),
   monthlyCost: v.exactOptional(nonNegative),
   failureAnswers: v.exactOptional(failureAnswersSchema),
-  highlight: v.exactOptional(choice(colors)),
+  highlight: colorField,
+  ...boxStyleFields,
   locked: v.exactOptional(flag),
   collapsed: v.exactOptional(flag),
   ...provenance,
@@ -198,6 +203,8 @@ export const edgeSchema = recordOf({
   ranges: v.exactOptional(rangesByName),
   drawnOnly: v.exactOptional(flag),
   route: v.exactOptional(listOf(pinnedSegment, limits.pinnedSegments)),
+  color: colorField,
+  ...lineStyleFields,
   ...provenance,
 }) satisfies v.GenericSchema<unknown, DesignEdge>;
 
@@ -219,8 +226,11 @@ export const annotationSchema = recordOf({
   points: v.exactOptional(listOf(coordinate, limits.pointNumbers)),
   penWidth: v.exactOptional(numberIn({ above: 0, most: limits.penWidth })),
   ends: v.exactOptional(v.pipe(listOf(arrowEnd, 2), v.minLength(2, "two endpoints"))),
-  heads: v.exactOptional(choice(["none", "end", "both"])),
-  colour: v.exactOptional(choice(colors)),
+  shows: v.exactOptional(choice(["entity", "endpoints", "steps"])),
+  of: v.exactOptional(idSchema),
+  ...lineStyleFields,
+  ...boxStyleFields,
+  colour: colorField,
   order: v.exactOptional(integerIn({ least: 0, most: limits.annotations })),
   locked: v.exactOptional(flag),
 }) satisfies v.GenericSchema<unknown, Annotation>;

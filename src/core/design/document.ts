@@ -6,9 +6,8 @@ import type { Measurement } from "./measurements.ts";
 import type { Prices } from "./prices.ts";
 import type { requirementsSchema } from "./requirements.ts";
 import type { Route } from "./route.ts";
+import type { Color, LineStyle, Shape, Style } from "./style/style.ts";
 import type { Traits } from "./traits.ts";
-
-export const colors = ["yellow", "green", "violet", "grey"] as const;
 
 /** Image formats that all browsers and image viewers support. */
 export const imageTypes = ["image/jpeg", "image/png"] as const;
@@ -18,10 +17,7 @@ export type JsonValue = string | number | boolean | null | readonly JsonValue[] 
 /** Settings as stored in the file, which contains only overrides of the kind's defaults. */
 export type Settings = Readonly<Record<string, JsonValue>>;
 
-/**
- * The uncertainty range of a setting, in the setting's unit. The set or default value is the most likely one: low ≤
- * value ≤ high.
- */
+/** The uncertainty range of a setting, in its unit. The set or default value is the most likely, and lies within it. */
 export type SettingRange = readonly [low: number, high: number];
 
 /** Uncertainty ranges by setting name. */
@@ -120,6 +116,8 @@ export interface Journey {
   /** Words or component type IDs that suggest where the requests go. Inference routes the journey by them. */
   readonly keywords?: readonly string[];
   readonly route?: Route;
+  /** If true, the diagram numbers the journey's steps on their connections. */
+  readonly numbered?: boolean;
   /** Each caller's checksum of calls, or a schedule's rate, as last imported. A value that differs is the user's. */
   readonly imported?: Settings;
   /**
@@ -134,9 +132,6 @@ export interface Journey {
   readonly measurements?: readonly Measurement[];
 }
 
-/** Colors that users can assign. Blue, amber, and crimson are reserved for utilization. */
-export type Color = (typeof colors)[number];
-
 /** The source of an imported node or edge. A later import uses it to tell the user's edits from the source's. */
 export interface Provenance {
   /** The file and the item in it, such as "compose.yaml#services.api". */
@@ -145,7 +140,7 @@ export interface Provenance {
   readonly imported?: Settings;
 }
 
-export interface DesignNode extends Provenance {
+export interface DesignNode extends Provenance, Style<"textSize" | "align" | "dash"> {
   readonly id: string;
   readonly kind: string;
   readonly name?: string;
@@ -154,8 +149,11 @@ export interface DesignNode extends Provenance {
   /** ID of the parent container. `position` is relative to it. */
   readonly parent?: string;
   readonly position?: Position;
-  /** Only containers have an explicit size. */
   readonly size?: { readonly width: number; readonly height: number };
+  /** Draws a plain box as a bare outline. It carries no traffic until it gets a type, which removes this field. */
+  readonly shape?: Shape;
+  /** A few lines that the card shows below its name. */
+  readonly description?: string;
   readonly reason?: string;
   readonly settings?: Settings;
   readonly guessed?: Guesses;
@@ -181,7 +179,7 @@ export interface DesignNode extends Provenance {
  */
 export type PinnedSegment = { readonly x: number } | { readonly y: number };
 
-export interface DesignEdge extends Provenance {
+export interface DesignEdge extends Provenance, LineStyle {
   readonly id: string;
   readonly source: string;
   readonly target: string;
@@ -192,25 +190,21 @@ export interface DesignEdge extends Provenance {
   readonly guessed?: Guesses;
   readonly traits?: Traits;
   readonly ranges?: Ranges;
-  /**
-   * If true, the edge only illustrates a flow, such as a push or a reply. It carries no load and causes no failures.
-   */
+  /** If true, the edge only illustrates a flow, such as a push or a reply. It carries no load and causes no failures. */
   readonly drawnOnly?: boolean;
   /** Segments that the user fixed in place, from source to target. The rest of the route is computed. */
   readonly route?: readonly PinnedSegment[];
+  readonly color?: Color;
 }
 
 /** An arrow endpoint: either attached to a node or annotation, or a point relative to the arrow's position. */
 export type ArrowEnd = { readonly at: string } | Position;
 
-export interface Annotation {
+export interface Annotation extends LineStyle, Style<"align"> {
   readonly id: string;
   readonly type: "text" | "note" | "frame" | "freehand" | "arrow" | "image";
   readonly parent?: string;
-  /**
-   * ID of the node that the annotation is pinned to, as an alternative to `parent`. `position` is relative to that
-   * node.
-   */
+  /** ID of the node that the annotation is pinned to, as an alternative to `parent`. `position` is relative to it. */
   readonly pinnedTo?: string;
   readonly position?: Position;
   readonly size?: { readonly width: number; readonly height: number };
@@ -224,8 +218,9 @@ export interface Annotation {
   readonly penWidth?: number;
   /** The two endpoints of an arrow. Other annotation types have none. */
   readonly ends?: readonly ArrowEnd[];
-  /** Which ends have an arrowhead. Defaults to "end". */
-  readonly heads?: "none" | "end" | "both";
+  /** Makes a text annotation a table that follows the design. `of` is the ID of the entity, or of the steps' journey. */
+  readonly shows?: "entity" | "endpoints" | "steps";
+  readonly of?: string;
   readonly colour?: Color;
   /** A frame's slide index in presentation mode. */
   readonly order?: number;

@@ -81,7 +81,7 @@ function reuseIfUnchanged(
 /** Supplies the size, measurements, and handles so that React Flow skips measuring and mounts only visible nodes. */
 function componentNode(record: DesignNode, selected: boolean): FlowNode {
   return {
-    ...baseNodeProps(record, selected, nodeSize),
+    ...baseNodeProps(record, selected, record.size ?? nodeSize),
     data: { record },
     type: "component",
     zIndex: componentLayer,

@@ -11,6 +11,7 @@ import {
 } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
+import { colorProperties } from "#src/core/appearance/palette.ts";
 import { closePrintPage, type PrintPreviewState } from "#src/editor/shared/print-preview.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
@@ -20,7 +21,6 @@ import type { Blocks, ReportImage } from "#src/io/report/document.ts";
 import { type HtmlNode, toHtmlNodes } from "#src/io/report/html-nodes.ts";
 import { toPrintSvg } from "#src/io/report/report-diagram.ts";
 import { blockStyle, pageStyle, points } from "#src/io/report/report-style.ts";
-import { colorProperties } from "#src/io/svg/palette.ts";
 import styles from "./print-page.module.css";
 
 /** Builds a constructed style sheet, because the Content Security Policy blocks `<style>` elements. */

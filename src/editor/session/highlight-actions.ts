@@ -1,5 +1,5 @@
 import { setHighlight } from "#src/core/design/commands/style-commands.ts";
-import { type Color, colors } from "#src/core/design/document.ts";
+import { type Color, styleValues } from "#src/core/design/style/style.ts";
 import type { Action } from "./actions.ts";
 import { requireEditable } from "./actions.ts";
 import type { Session, SessionState } from "./session.ts";
@@ -18,7 +18,7 @@ function selectionColor({ design, selectedNodes }: SessionState): Color | null |
  */
 export function highlightActions(session: Session): readonly Action[] {
   const getState = session.store.getState;
-  return [...colors, null].map((color) => ({
+  return [...styleValues.color, null].map((color) => ({
     id: `highlight-${color ?? "none"}`,
     name: color === null ? "Remove highlight" : `Highlight in ${color}`,
     group: "edit",

@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla";
-import type { Color } from "#src/core/design/document.ts";
+import type { Color } from "#src/core/design/style/style.ts";
 import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
 import type { PaperSize } from "#src/io/report/page-layout.ts";
 import type { ImageBackground, ImageTheme } from "#src/io/svg/image-options.ts";

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { palettes, swatchOf } from "#src/core/appearance/palette.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
@@ -7,7 +8,6 @@ import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { colorPalettes, palettes } from "../svg/palette.ts";
 import { addDetails } from "./bracketed-details.ts";
 import { buildOutline, type ShapeClass } from "./export-outline.ts";
 import type { ExportInput } from "./formats.ts";
@@ -55,7 +55,7 @@ export function buildExportCanvas(input: ExportInput) {
           form,
           parent,
           box,
-          fill: highlight === undefined ? defaultFill : colorPalettes.light[highlight].wash,
+          fill: highlight === undefined ? defaultFill : swatchOf(highlight, palettes.light).fill,
         },
       ];
     }),
@@ -66,7 +66,7 @@ export function buildExportCanvas(input: ExportInput) {
       form: "note" as const,
       parent: undefined,
       box,
-      fill: colorPalettes.light[annotation.colour ?? "grey"].wash,
+      fill: swatchOf(annotation.colour ?? "grey", palettes.light).fill,
       record: annotation,
     })),
   ];

@@ -1,5 +1,5 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import type { DiagramPalette } from "../svg/palette.ts";
 import type { Tone } from "./document.ts";
 
 /** Formats a fix, labeling it as a mitigation if the risk remains. Returns an empty string if there's no fix. */

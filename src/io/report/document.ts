@@ -1,8 +1,8 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import { joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
-import type { DiagramPalette } from "../svg/palette.ts";
 import type { Orientation } from "./page-layout.ts";
 
 /** A report as plain data, with no markup in its text. Writers depend only on blocks, not on designs. */

@@ -1,9 +1,9 @@
+import { palettes } from "#src/core/appearance/palette.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
-import { palettes } from "../svg/palette.ts";
 import { escapeXml, num, svgRect, svgText } from "../svg/svg-text.ts";
 import type { ReportImage } from "./document.ts";
 import { fontSizes, textArea } from "./page-layout.ts";

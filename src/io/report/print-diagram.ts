@@ -1,10 +1,10 @@
 import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { palettes } from "#src/core/appearance/palette.ts";
 import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { drawLegend } from "../svg/draw-title-and-legend.ts";
-import { palettes } from "../svg/palette.ts";
 import { type DiagramMetrics, type DrawnDiagram, drawDiagram, type RenderOptions } from "../svg/render-svg.ts";
 import { svgRoot } from "../svg/svg-root.ts";
 import { num } from "../svg/svg-text.ts";

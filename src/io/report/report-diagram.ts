@@ -1,3 +1,4 @@
+import { colorProperties } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -7,7 +8,6 @@ import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { embedFont } from "../svg/embed-font.ts";
-import { colorProperties } from "../svg/palette.ts";
 import { renderSvg } from "../svg/render-svg.ts";
 import type { ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";

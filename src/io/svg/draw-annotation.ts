@@ -1,3 +1,4 @@
+import { type DiagramPalette, palettes, swatchOf } from "#src/core/appearance/palette.ts";
 import type { Annotation, DesignImage } from "#src/core/design/document.ts";
 import { annotationFont, annotationPadding, wrapAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import { arrowSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
@@ -5,22 +6,20 @@ import type { Box, LineSegment } from "#src/core/design/geometry/box.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { dashes, drawArrowhead } from "./draw-edge.ts";
-import { type colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
 import { escapeXml, num, svgText } from "./svg-text.ts";
 
 /** Draws a note, text, image, frame, freehand stroke, or standalone arrow. `textScale` enlarges only its text. */
 export function drawAnnotation(
   { annotation, box, line, image }: SceneAnnotation,
   palette: DiagramPalette,
-  colors: (typeof colorPalettes)["light"],
   textScale = 1,
 ): string {
   const { points = [], penWidth = 2, type, colour: color } = annotation;
-  const swatch = color === undefined ? undefined : colors[color];
+  const swatch = color === undefined ? undefined : swatchOf(color, palette);
   const frame = `x="${num(box.x)}" y="${num(box.y)}" width="${num(box.width)}" height="${num(box.height)}"`;
   switch (type) {
     case "note":
-      return `<g>${drawLeaderLine(line, swatch?.ink ?? palette.edge)}<rect ${frame} rx="2" ${swatch === undefined ? `fill="${palette.track}" fill-opacity="0.55"` : `fill="${swatch.wash}"`}/><rect x="${num(box.x)}" y="${num(box.y)}" width="3" height="${num(box.height)}" fill="${swatch?.ink ?? palette.edge}"/>${drawText(annotation, box, textScale, palette.ink)}</g>`;
+      return `<g>${drawLeaderLine(line, swatch?.ink ?? palette.edge)}<rect ${frame} rx="2" ${swatch === undefined ? `fill="${palette.track}" fill-opacity="0.55"` : `fill="${swatch.fill}"`}/><rect x="${num(box.x)}" y="${num(box.y)}" width="3" height="${num(box.height)}" fill="${swatch?.ink ?? palette.edge}"/>${drawText(annotation, box, textScale, palette.ink)}</g>`;
     case "text":
       return drawText(annotation, box, textScale, swatch?.ink ?? palette.ink);
     case "frame":

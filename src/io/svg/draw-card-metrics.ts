@@ -1,10 +1,10 @@
 import type { CardMetric } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { minRowGap, type NumberRow, rowWidth } from "#src/core/appearance/card-numbers.ts";
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Bar } from "#src/core/appearance/shard-bars.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
 /** Positions in a full card, from its edges. The GIF export draws its metrics at the same positions. */

@@ -10,6 +10,7 @@ import {
 } from "#src/core/appearance/card-layout.ts";
 import { type NumberRow, rowWidth } from "#src/core/appearance/card-numbers.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
 import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
@@ -20,7 +21,6 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawBars, drawNumbers, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
-import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
 export interface CardOptions {

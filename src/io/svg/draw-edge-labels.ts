@@ -1,7 +1,7 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
 const { size, lineHeight, paddingY } = labelFont;

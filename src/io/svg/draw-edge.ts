@@ -1,4 +1,5 @@
 import { type EdgeAppearance, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
@@ -10,7 +11,6 @@ import {
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
 import { type EdgeRoute, linePath, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { num } from "./svg-text.ts";
 
 /** These patterns match `edge.module.css`. */

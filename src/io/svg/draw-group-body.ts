@@ -1,11 +1,11 @@
 import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { metricsLayout } from "./draw-card-metrics.ts";
 import { drawTile } from "./draw-tile.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, svgText } from "./svg-text.ts";
 
 const { inset, fontSize: size } = metricsLayout;

@@ -1,12 +1,12 @@
 import { iconKey, icons } from "#library/icons.ts";
 import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
 import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
+import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
 import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Logo } from "../logos/find-logo.ts";
 import { iconStrokes } from "./icon-strokes.ts";
-import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { num } from "./svg-text.ts";
 
 /** Everything that a drawn card shows. */

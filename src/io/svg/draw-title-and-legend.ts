@@ -1,9 +1,9 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth, wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { type LegendEntry, symbolHeight } from "./legend-entries.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, num, svgText } from "./svg-text.ts";
 
 const titleFont = { size: 22, weight: 600 } as const;

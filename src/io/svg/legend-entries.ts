@@ -3,6 +3,7 @@ import { riskIcons } from "#src/core/appearance/card-icons.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
@@ -10,7 +11,6 @@ import { formatPercent } from "#src/core/util/format.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBars } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
-import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { num, svgRect } from "./svg-text.ts";
 
 /** The parts of a diagram that a legend explains. */

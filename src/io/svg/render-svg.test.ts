@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { palettes } from "#src/core/appearance/palette.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -11,7 +12,6 @@ import { hostileDesign, hostileNames, reportOf, templateDesign } from "#tests/su
 import { readXml, type XmlElement } from "#tests/support/io/xml.ts";
 import { allLogos } from "../logos/logo-of.ts";
 import { templates } from "../templates/templates.ts";
-import { colorPalettes } from "./palette.ts";
 import { renderSvg } from "./render-svg.ts";
 import { renderThumbnailSvg } from "./thumbnail-svg.ts";
 
@@ -93,7 +93,7 @@ describe("renderSvg", () => {
     expect(texts).toContain("Redirect API");
     expect(texts).toContain("3 instances");
     expect(texts.filter((text) => /^[\d.]+%$|^p99|\/s$/.test(text))).toEqual([]);
-    expect(svg).toContain(colorPalettes.light.violet.wash);
+    expect(svg).toContain(palettes.light.violetFill);
   });
 
   test("renders a sketch if the design has no traffic", async () => {

@@ -7,6 +7,7 @@ import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { groupStep, mergedEdgeLabel, totalRate } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { type DiagramPalette, palettes, swatchOf } from "#src/core/appearance/palette.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
@@ -51,7 +52,6 @@ import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import type { ImageBackground } from "./image-options.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
-import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
 import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
@@ -262,7 +262,7 @@ export function drawDiagram(
     const anchor = options.anchors?.get(node.id);
     const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
     return [
-      ...(node.highlight === undefined ? [] : [drawHighlight(box, colorPalettes[backdropTheme][node.highlight])]),
+      ...(node.highlight === undefined ? [] : [drawHighlight(box, swatchOf(node.highlight, backdrop))]),
       anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
       step === undefined ? "" : drawStepBadge(box, step, palette),
     ];
@@ -272,9 +272,7 @@ export function drawDiagram(
   const body = [
     `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
     ...containers.map((container) => drawContainer(container, 1 / zoom, backdrop)),
-    ...scene.annotations.map((annotation) =>
-      drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme], textScale),
-    ),
+    ...scene.annotations.map((annotation) => drawAnnotation(annotation, backdrop, textScale)),
     ...[...routes]
       .sort(ascending(([id]) => edgeLayers[edges.get(id)?.state ?? "normal"]))
       .map(([id, { points, sharedEnd, branch }]) => {
@@ -367,11 +365,11 @@ function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDeta
 /** Draws the highlight around a node. */
 function drawHighlight(
   { x, y, width, height }: Box,
-  { wash, ink }: { readonly wash: string; readonly ink: string },
+  { fill, ink }: { readonly fill: string; readonly ink: string },
 ): string {
   return svgRect(
     { x: x - 5.5, y: y - 5.5, width: width + 11, height: height + 11 },
     15,
-    `fill="${wash}" stroke="${ink}"`,
+    `fill="${fill}" stroke="${ink}"`,
   );
 }

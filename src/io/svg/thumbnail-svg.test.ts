@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { iconKey, icons } from "#library/icons.ts";
+import { palettes } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { iconStrokes } from "./icon-strokes.ts";
-import { palettes } from "./palette.ts";
 import { renderThumbnailSvg } from "./thumbnail-svg.ts";
 
 const design: Design = {

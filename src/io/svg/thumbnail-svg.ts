@@ -1,5 +1,6 @@
 import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
+import { categoryColors, type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
@@ -15,7 +16,6 @@ import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import type { logoOf } from "../logos/logo-of.ts";
 import { type DrawnCard, defineLogos, drawTile, xlinkNamespace } from "./draw-tile.ts";
-import { categoryColors, type DiagramPalette, palettes } from "./palette.ts";
 import { num, svgRect } from "./svg-text.ts";
 
 /** The approximate display size in pixels. Stroke widths are tuned for this size. */

@@ -1,7 +1,8 @@
 import { succeed } from "#src/core/util/result.ts";
-import type { Color, Command, DesignNode, Table } from "../document.ts";
+import type { Command, DesignNode, Table } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { canvasItem } from "../queries.ts";
+import type { Color } from "../style/style.ts";
 import { applyEach, mapRecords, rejectUnknownId, withField } from "./command-result.ts";
 import { setSettings } from "./setting-commands.ts";
 

@@ -44,7 +44,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Common aliases for record keys, by table. An alias applies only if the canonical key is absent. */
 const keyAliases: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map([
-  ["nodes", { type: "kind", label: "name" }],
+  ["nodes", { type: "kind", label: "name", color: "highlight" }],
+  ["annotations", { color: "colour" }],
   ["edges", { from: "source", to: "target", label: "name" }],
   ["journeys", { from: "source" }],
 ]);

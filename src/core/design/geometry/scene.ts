@@ -1,14 +1,14 @@
 import { ascending, definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { shownSize } from "../layout/shown-size.ts";
 import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { annotationSize } from "./annotation-text.ts";
 import type { Box, LineSegment } from "./box.ts";
 import { pointBox, zeroPoint } from "./box.ts";
-import { collapsedSize, collapsedViewOf } from "./collapsed-view.ts";
+import { collapsedViewOf } from "./collapsed-view.ts";
 import { arrowSegment } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
 
@@ -45,9 +45,9 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
   const origins = absoluteOrigins(placed);
   for (const node of placed.nodes.values()) {
     const { depth, ...at } = origins.get(node.id) ?? canvasOrigin;
-    if (!isContainer(node.kind)) nodeBoxes.set(node.id, { ...at, ...nodeSize });
-    else if (node.collapsed === true) nodeBoxes.set(node.id, { ...at, ...collapsedSize });
-    else containers.push({ id: node.id, box: { ...at, ...(node.size ?? emptyContainerSize) }, depth });
+    const box = { ...at, ...shownSize(node, isContainer) };
+    if (isContainer(node.kind) && node.collapsed !== true) containers.push({ id: node.id, box, depth });
+    else nodeBoxes.set(node.id, box);
   }
   containers.sort(ascending(({ depth }) => depth));
   const boxedAnnotations = new Map<string, SceneAnnotation>();

@@ -4,7 +4,7 @@ import { annotationLabels } from "#src/core/design/annotations.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { belowMembers } from "#src/core/design/commands/reparent-item.ts";
 import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts";
-import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
+import type { Annotation, DesignNode, Position } from "#src/core/design/document.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import {
@@ -17,6 +17,7 @@ import {
 } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { recordName } from "#src/core/design/names.ts";
+import type { Color } from "#src/core/design/style/style.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";

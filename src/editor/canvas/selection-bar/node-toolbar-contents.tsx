@@ -1,7 +1,8 @@
 import { ChevronDown, Ellipsis, Plus } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import { setHighlight } from "#src/core/design/commands/style-commands.ts";
-import type { Color, DesignNode } from "#src/core/design/document.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import type { Color } from "#src/core/design/style/style.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";

@@ -1,8 +1,8 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { Routes } from "#src/core/metrics/simulation/request-dot-position.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
-import type { DiagramPalette } from "#src/io/svg/palette.ts";
 
 /**
  * Workers can't render SVG, so the main thread rasterizes the static diagram once and the worker draws the animation on

@@ -1,6 +1,6 @@
+import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { palettes } from "../../svg/palette.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
 import { anchorOf, buildExportCanvas, type ExportShape } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";

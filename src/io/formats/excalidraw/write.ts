@@ -1,10 +1,10 @@
+import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
-import { palettes } from "../../svg/palette.ts";
 import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
 

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
+import { categoryColors, type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
 import {
   type Participant,
   type SequenceArrow,
@@ -18,7 +19,6 @@ import type { FontSpec } from "#src/core/design/geometry/wrap-text.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { findLogo, type Logos } from "../../logos/find-logo.ts";
 import { type DrawnCard, defineLogos, drawTile } from "../draw-tile.ts";
-import { categoryColors, type DiagramPalette, palettes } from "../palette.ts";
 import { svgRoot } from "../svg-root.ts";
 import { baselineAt, num, svgRect, svgText } from "../svg-text.ts";
 import { drawLatencies, drawLatencyHeader } from "./draw-latencies.ts";

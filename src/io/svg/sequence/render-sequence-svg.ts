@@ -1,3 +1,4 @@
+import { palettes } from "#src/core/appearance/palette.ts";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -6,7 +7,6 @@ import { journeyName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
-import { palettes } from "../palette.ts";
 import type { RenderOptions } from "../render-svg.ts";
 import { svgRoot } from "../svg-root.ts";
 import { escapeXml, svgRect } from "../svg-text.ts";

@@ -1,8 +1,8 @@
-import type { CardCategory } from "#src/core/appearance/tile-shapes.ts";
-import type { Color } from "#src/core/design/document.ts";
+import type { Color } from "#src/core/design/style/style.ts";
+import type { CardCategory } from "./tile-shapes.ts";
 
 /**
- * The light and dark colors of exported diagrams. A test checks that they match the design tokens of the same names.
+ * The light and dark colors of diagrams. A test checks that they match the design tokens of the same names.
  * The exceptions are `panel` (`--card`), `wash` (`--load-wash`), and `edge` (`--neutral-bar`).
  */
 const colors = {
@@ -45,6 +45,22 @@ const colors = {
   cacheTile: ["#dfda4a", "#e3d55e"],
   onCacheTile: ["#15202b", "#0d131a"],
   logoTile: ["#ffffff", "#f4f7fa"],
+  greyFill: ["#e5e9ee", "#26313c"],
+  greyInk: ["#4e5b67", "#a7b4c0"],
+  redFill: ["#fde4e6", "#451a22"],
+  redInk: ["#b8173a", "#ff8f9f"],
+  orangeFill: ["#ffe8d4", "#432611"],
+  orangeInk: ["#a84300", "#ffa866"],
+  yellowFill: ["#fdf1c4", "#3b3214"],
+  yellowInk: ["#7a5c00", "#e3c35a"],
+  greenFill: ["#dcf3e2", "#16352a"],
+  greenInk: ["#1c6b3a", "#72cf9a"],
+  tealFill: ["#d5f2f3", "#0f353b"],
+  tealInk: ["#086a75", "#5fd3dd"],
+  blueFill: ["#e1ebfe", "#172a52"],
+  blueInk: ["#1d4ed8", "#8ab2ff"],
+  violetFill: ["#ebe4fd", "#2c2350"],
+  violetInk: ["#6037b8", "#b79cff"],
 } as const;
 
 export type DiagramPalette = Readonly<Record<keyof typeof colors, string>>;
@@ -61,29 +77,15 @@ export function categoryColors(
   return { accent: palette[category], tint: palette[`${category}Tint`] };
 }
 
-/** Colors for notes, freehand strokes, and highlighted components. */
-export type ColorPalette = Readonly<Record<Color, { readonly wash: string; readonly ink: string }>>;
+/** Returns the pale fill of a style color, and the ink for lines and text. The ink has AA contrast on the fill and canvas. */
+export function swatchOf(color: Color, palette: DiagramPalette): { readonly fill: string; readonly ink: string } {
+  return { fill: palette[`${color}Fill`], ink: palette[`${color}Ink`] };
+}
 
-export const colorPalettes: Readonly<Record<"light" | "dark" | "page", ColorPalette>> = {
-  light: {
-    yellow: { wash: "#fdf1c4", ink: "#7a5c00" },
-    green: { wash: "#dcf3e2", ink: "#1c6b3a" },
-    violet: { wash: "#ebe4fd", ink: "#6037b8" },
-    grey: { wash: "#e5e9ee", ink: "#4e5b67" },
-  },
-  dark: {
-    yellow: { wash: "#3b3214", ink: "#e3c35a" },
-    green: { wash: "#16352a", ink: "#72cf9a" },
-    violet: { wash: "#2c2350", ink: "#b79cff" },
-    grey: { wash: "#26313c", ink: "#a7b4c0" },
-  },
-  page: {
-    yellow: { wash: "var(--yellow-wash)", ink: "var(--yellow-ink)" },
-    green: { wash: "var(--green-wash)", ink: "var(--green-ink)" },
-    violet: { wash: "var(--violet-wash)", ink: "var(--violet-ink)" },
-    grey: { wash: "var(--grey-wash)", ink: "var(--grey-ink)" },
-  },
-};
+/** Follows the editor's theme without a rerender. `tokens.css` defines the two switches. */
+export const canvasPalette: DiagramPalette = createPalette(
+  (_, [light, dark]) => `var(--in-light, ${light}) var(--in-dark, ${dark})`,
+);
 
 /**
  * The `page` palette uses CSS variables, so an inline diagram follows the page's theme. `colorProperties` defines the
@@ -97,10 +99,7 @@ export const palettes: Readonly<Record<"light" | "dark" | "page", DiagramPalette
 
 /** Returns the CSS custom properties that the `page` palette needs, with one theme's colors. */
 export function colorProperties(theme: "light" | "dark"): string {
-  const baseColors = Object.entries(palettes[theme]).map(([name, color]) => `--${name}:${color}`);
-  const swatchColors = Object.entries(colorPalettes[theme]).flatMap(([name, { wash, ink }]) => [
-    `--${name}-wash:${wash}`,
-    `--${name}-ink:${ink}`,
-  ]);
-  return [...baseColors, ...swatchColors].join(";");
+  return Object.entries(palettes[theme])
+    .map(([name, color]) => `--${name}:${color}`)
+    .join(";");
 }

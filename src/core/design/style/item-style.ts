@@ -1,0 +1,37 @@
+import type { Annotation, DesignEdge, DesignNode } from "../document.ts";
+import type { IsContainer } from "../kind-directory.ts";
+import type { Style, StyleKey } from "./style.ts";
+
+export type StyledItem = DesignNode | DesignEdge | Annotation;
+
+const textKeys: readonly StyleKey[] = ["color", "textSize", "align"];
+const lineKeys: readonly StyleKey[] = ["color", "line", "dash", "weight", "heads", "textSize"];
+const borderKeys: readonly StyleKey[] = ["color", "dash"];
+
+const annotationKeys: Readonly<Record<Annotation["type"], readonly StyleKey[]>> = {
+  text: textKeys,
+  note: textKeys,
+  frame: borderKeys,
+  freehand: ["color"],
+  arrow: lineKeys,
+  image: [],
+};
+
+/** Returns the style properties that apply to an item. */
+export function styleKeysOf(item: StyledItem, isContainer: IsContainer): readonly StyleKey[] {
+  if ("source" in item) return lineKeys;
+  if ("type" in item) return annotationKeys[item.type];
+  if (item.shape !== undefined) return [...textKeys, "dash"];
+  return isContainer(item.kind) ? borderKeys : ["color"];
+}
+
+/** Returns the field that stores a style property. The design file names the color differently in each table. */
+export function styleField(item: StyledItem, key: StyleKey): string {
+  if (key !== "color" || "source" in item) return key;
+  return "type" in item ? "colour" : "highlight";
+}
+
+/** Returns a style property of an item, or undefined if it has the default. */
+export function styleValueOf<Key extends StyleKey>(item: StyledItem, key: Key): Style[Key] {
+  return Reflect.get(item, styleField(item, key));
+}
