@@ -1,15 +1,15 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { ascending, sumBy } from "#src/core/util/collections.ts";
+import { succeed } from "#src/core/util/result.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Design, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
-import { roundPoint, translate } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";
-import { ancestorsOf, canvasItem } from "../queries.ts";
+import { anchorChainOf, canvasItem } from "../queries.ts";
 import { applyIfValid, recordPath, rejectUnknownId } from "./command-result.ts";
 
 /** Moves and resizes nodes and annotations in one step. */
@@ -28,6 +28,23 @@ export const moveNodes: Command<Placements> = (design, { positions, sizes = new 
 
 export type Alignment = "left" | "centre" | "right" | "top" | "middle" | "bottom";
 
+type Axis = "x" | "y";
+
+const lengths = { x: "width", y: "height" } as const;
+
+const alignmentLines: Readonly<Record<Alignment, readonly [axis: Axis, fraction: number]>> = {
+  left: ["x", 0],
+  centre: ["x", 0.5],
+  right: ["x", 1],
+  top: ["y", 0],
+  middle: ["y", 0.5],
+  bottom: ["y", 1],
+};
+
+function lineAt(box: Box, axis: Axis, fraction: number): number {
+  return box[axis] + box[lengths[axis]] * fraction;
+}
+
 interface AlignArgs {
   /** IDs of nodes, containers, and annotations. Children move with their container. */
   readonly ids: readonly string[];
@@ -38,45 +55,26 @@ interface AlignArgs {
 export const alignItems: Command<AlignArgs & { readonly side: Alignment }> = (design, { ids, side, kinds }) => {
   const items = outermostBoxes(design, ids, kinds);
   const bounds = boundingBoxOf(items.map(({ box }) => box));
-  const shiftOf = ({ x, y, width, height }: Box): Position => {
-    switch (side) {
-      case "left":
-        return { x: bounds.x - x, y: 0 };
-      case "centre":
-        return { x: bounds.x + bounds.width / 2 - x - width / 2, y: 0 };
-      case "right":
-        return { x: bounds.x + bounds.width - x - width, y: 0 };
-      case "top":
-        return { x: 0, y: bounds.y - y };
-      case "middle":
-        return { x: 0, y: bounds.y + bounds.height / 2 - y - height / 2 };
-      case "bottom":
-        return { x: 0, y: bounds.y + bounds.height - y - height };
-    }
-  };
-  return moveNodes(design, { positions: shiftedPositions(design, items, ({ box }) => shiftOf(box)) });
+  const [axis, fraction] = alignmentLines[side];
+  // Positions round halves up. Rounding them down here makes a second run find the same line.
+  const line = Math.ceil(lineAt(bounds, axis, fraction) - 0.5);
+  return shiftItems(design, items, axis, (box) => line - lineAt(box, axis, fraction));
 };
 
-/** Spaces items evenly. The first and last items don't move. */
-export const distributeItems: Command<AlignArgs & { readonly axis: "x" | "y" }> = (design, { ids, axis, kinds }) => {
-  const length = axis === "x" ? "width" : "height";
-  const items = [...outermostBoxes(design, ids, kinds)].sort(
-    (one, other) => one.box[axis] + one.box[length] / 2 - other.box[axis] - other.box[length] / 2,
-  );
-  const bounds = boundingBoxOf(items.map(({ box }) => box));
-  const totalLength = sumBy(items, ({ box }) => box[length]);
-  const gap = (bounds[length] - totalLength) / Math.max(1, items.length - 1);
-  const offsets = new Map<string, number>();
-  let at = bounds[axis];
-  for (const { id, box } of items) {
-    offsets.set(id, at - box[axis]);
-    at += box[length] + gap;
-  }
-  const shift = ({ id }: Item): Position => {
-    const delta = offsets.get(id) ?? 0;
-    return axis === "x" ? { x: delta, y: 0 } : { x: 0, y: delta };
-  };
-  return moveNodes(design, { positions: shiftedPositions(design, items, shift) });
+/** Gives items equal gaps, or spaces their centers evenly if they must overlap. The first and last items don't move. */
+export const distributeItems: Command<AlignArgs & { readonly axis: Axis }> = (design, { ids, axis, kinds }) => {
+  const items = outermostBoxes(design, ids, kinds).toSorted(ascending(({ box }) => lineAt(box, axis, 0.5)));
+  const [first, last] = [items.at(0)?.box, items.at(-1)?.box];
+  if (first === undefined || last === undefined) return succeed(design);
+  const inner = items.slice(1, -1);
+  const space = last[axis] - lineAt(first, axis, 1) - sumBy(inner, ({ box }) => box[lengths[axis]]);
+  const span = lineAt(last, axis, 0.5) - lineAt(first, axis, 0.5);
+  return shiftItems(design, inner, axis, (box, index) => {
+    const fraction = (index + 1) / (inner.length + 1);
+    if (space < 0) return lineAt(first, axis, 0.5) + span * fraction - lineAt(box, axis, 0.5);
+    const filled = sumBy(items.slice(0, index + 1), (item) => item.box[lengths[axis]]);
+    return first[axis] + filled + space * fraction - box[axis];
+  });
 };
 
 interface Item {
@@ -84,27 +82,30 @@ interface Item {
   readonly box: Box;
 }
 
+/** Omits the items that follow another one: children, pinned notes, and attached arrows. */
 function outermostBoxes(design: Design, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
   const selected = new Set(ids);
   const boxes = itemBoxesOf(design, kinds.isContainer);
   return [...selected].flatMap((id) => {
     const box = boxes.get(id);
-    const isInside = ancestorsOf(design, id).some((ancestor) => selected.has(ancestor));
-    return box === undefined || isInside ? [] : [{ id, box }];
+    const isInside = anchorChainOf(design, id).some((ancestor) => selected.has(ancestor));
+    const isAttached = design.annotations.get(id)?.ends?.some((end) => "at" in end);
+    return box === undefined || isInside || isAttached ? [] : [{ id, box }];
   });
 }
 
-function shiftedPositions(
+function shiftItems(
   design: Design,
   items: readonly Item[],
-  shiftOf: (item: Item) => Position,
-): ReadonlyMap<string, Position> {
+  axis: Axis,
+  shiftOf: (box: Box, index: number) => number,
+): ReturnType<typeof moveNodes> {
   const positions = new Map<string, Position>();
-  for (const item of items) {
-    const record = canvasItem(design, item.id);
-    const delta = shiftOf(item);
-    if (record?.position === undefined || record.locked === true || (delta.x === 0 && delta.y === 0)) continue;
-    positions.set(item.id, roundPoint(translate(record.position, delta)));
+  for (const [index, { id, box }] of items.entries()) {
+    const record = canvasItem(design, id);
+    const shift = Math.round(shiftOf(box, index));
+    if (record?.position === undefined || record.locked === true || shift === 0) continue;
+    positions.set(id, { ...record.position, [axis]: record.position[axis] + shift });
   }
-  return positions;
+  return moveNodes(design, { positions });
 }
