@@ -7,10 +7,10 @@ import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { type Action, type ActionRegistry, createActionRegistry } from "#src/editor/session/actions.ts";
 import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
-import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { matchesWhatIf } from "#src/editor/session/simulation-controller.ts";
+import { styleActions } from "#src/editor/session/style-actions.ts";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { QuestionActions } from "#src/editor/shared/question-actions.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
@@ -76,7 +76,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
       const actions = createActionRegistry();
       actions.register([
         ...actionsWithEscapeFallback(session, () => closeSettings(session)),
-        ...highlightActions(session),
+        ...styleActions(session),
         ...drillActions(session),
         ...exerciseActions(session),
         ...exportActions(session),

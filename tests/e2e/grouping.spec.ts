@@ -83,5 +83,5 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await page.keyboard.press("Control+Alt+c");
   await componentNode(page, "Web").click();
   await page.keyboard.press("Control+Alt+v");
-  await expect(page.getByRole("button", { name: "Undo: Paste color to 1 component" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Undo: Paste properties to 1 component" })).toBeVisible();
 });

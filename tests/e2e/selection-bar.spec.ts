@@ -1,9 +1,10 @@
 import { inspectorPane } from "./support/analysis-pane.ts";
-import { analysisButton, boxOf, componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { analysisButton, boxOf, componentNodes, connections, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
+import { dragBetween, drawBox, setStyle, styleBar } from "./support/style.ts";
 import { expect, test } from "./support/test.ts";
 
-// The selection toolbar appears only if the analysis pane is closed, as it is in a design without traffic.
+// The selection toolbar has a component's settings only if the analysis pane is closed, as it is in a design without traffic.
 test.use({ storageState: { cookies: [], origins: [] } });
 
 test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
@@ -36,7 +37,8 @@ test("the selection toolbar offers common actions and covers no component", asyn
 
   await bar.getByRole("button", { name: "Settings" }).click();
   await expect(inspectorPane(page)).toContainText("Redirect API");
-  await expect(bar).toHaveCount(0);
+  await expect(bar.getByRole("button", { name: "Teal" })).toBeVisible();
+  await expect(bar.getByRole("button", { name: "Settings" })).toHaveCount(0);
 });
 
 test("the selection toolbar aligns components and groups them in a region", { tag: "@prove" }, async ({ page }) => {
@@ -48,7 +50,8 @@ test("the selection toolbar aligns components and groups them in a region", { ta
   await database.click({ modifiers: ["Shift"] });
   const verticalOffset = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
   expect(await verticalOffset()).toBeGreaterThan(20);
-  const bar = page.getByRole("toolbar", { name: "Arrange 2 items" });
+  await styleBar(page).getByRole("button", { name: "Arrange" }).click();
+  const bar = page.getByRole("dialog", { name: "Arrange" });
   await expect(bar.getByRole("button", { name: "Distribute horizontally" })).toBeDisabled();
   await bar.getByRole("button", { name: "Align bottom" }).click();
   await expect.poll(verticalOffset).toBeLessThan(1);
@@ -58,6 +61,11 @@ test("the selection toolbar aligns components and groups them in a region", { ta
   await page.getByRole("menuitem", { name: /^Region/ }).click();
   await outlined;
   await expect(page.getByRole("button", { name: /^Undo.*region around 2 components/ })).toBeEnabled();
+  await expect(page.getByLabel("Name of Region", { exact: true })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await styleBar(page).getByRole("button", { name: "Container type: Region" }).click();
+  await page.getByRole("menuitemcheckbox", { name: "Frame" }).click();
+  await expect(styleBar(page).getByRole("button", { name: "Container type: Frame" })).toBeVisible();
 });
 
 test("the inspector offers a type for a plain box, and can use its note as the rationale", { tag: "@prove" }, async ({
@@ -76,4 +84,35 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   await expect(page.getByRole("textbox", { name: /^Why is this component needed/ })).toHaveValue(
     "No seat is sold twice",
   );
+});
+
+test("drawn shapes connect from inside their border, take a style, and move along an axis", async ({ page }) => {
+  await openEmptyDesign(page);
+  await drawBox(page, "Component", { x: 200, y: 200 }, { x: 360, y: 440 }, "Edge");
+  await drawBox(page, "Diamond", { x: 600, y: 360 }, { x: 760, y: 520 }, "Valid");
+  const diamond = componentNodes(page).last();
+  expect(await boxOf(componentNodes(page).first())).toMatchObject({ width: 160, height: 240 });
+  const start = await boxOf(diamond);
+
+  await page.keyboard.down("Shift");
+  await dragBetween(page, { x: 680, y: 440 }, { x: 760, y: 470 });
+  await page.keyboard.up("Shift");
+  await expect.poll(() => boxOf(diamond)).toEqual({ ...start, x: start.x + 80 });
+  await expect(diamond).toHaveClass(/selected/);
+
+  await dragBetween(page, { x: start.x + 122, y: start.y + 42 }, { x: 280, y: 300 });
+  await expect(connections(page)).toHaveCount(1);
+  await setStyle(page, "Color", "Orange");
+  const barBox = await boxOf(styleBar(page));
+  await setStyle(page, "Line shape", "Curved");
+  expect(await boxOf(styleBar(page))).toEqual(barBox);
+
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("Enter");
+  await expect(styleBar(page).getByRole("button", { pressed: true })).toHaveAccessibleName("Violet");
+  await page.keyboard.press("Tab");
+  await expect(styleBar(page).locator(":focus")).toHaveCount(0);
+  await diamond.focus();
+  await page.keyboard.press("F6");
+  await expect(styleBar(page).getByRole("button").first()).toBeFocused();
 });

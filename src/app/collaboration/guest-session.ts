@@ -5,7 +5,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { createActionRegistry } from "#src/editor/session/actions.ts";
 import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
-import { highlightActions } from "#src/editor/session/highlight-actions.ts";
+import { styleActions } from "#src/editor/session/style-actions.ts";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { maxNameLength } from "#src/features/collaboration/model/messages.ts";
@@ -133,7 +133,7 @@ export function startGuestSession(room: GuestRoom, name: string) {
   const actions = createActionRegistry();
   actions.register([
     ...actionsWithEscapeFallback(session, () => closeSettings(session)),
-    ...highlightActions(session),
+    ...styleActions(session),
     ...exportActions(session),
     {
       id: "keep-copy",

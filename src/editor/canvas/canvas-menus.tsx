@@ -1,4 +1,6 @@
 import { useMemo } from "react";
+import { requireEditable } from "#src/editor/session/actions.ts";
+import { selectedItems } from "#src/editor/session/style-actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint } from "#src/editor/widgets/menu.tsx";
@@ -7,10 +9,14 @@ import { focusItem } from "./focus.ts";
 import { KindPicker } from "./insert/kind-picker.tsx";
 import { NextNodePicker } from "./insert/next-node-picker.tsx";
 import { TargetPicker } from "./insert/target-picker.tsx";
+import { styleMenus } from "./selection-bar/style-controls.tsx";
 
 const nodeActions = [
   "connect",
   "rename",
+  "edit-description",
+  "reset-size",
+  "free-route",
   "move-into",
   "wrap",
   "unwrap",
@@ -28,6 +34,8 @@ const nodeActions = [
   "collapse-group",
   "expand-group",
   "show-findings",
+  "number-steps",
+  "add-step-legend",
   "-",
   "what-if-it-fails",
   "compare-with",
@@ -45,6 +53,8 @@ const edgeActions = [
   "join-call",
   "part-call",
   "free-route",
+  "number-steps",
+  "add-step-legend",
   "-",
   "fit-selection",
   "-",
@@ -67,14 +77,14 @@ const canvasActions = [
   "break-recover",
   "suppose-nothing",
   "-",
-  "arrange",
+  "arrange-right",
+  "arrange-down",
   "collapse-similar",
   "collapse-groups",
   "expand-groups",
+  "number-steps",
+  "add-step-legend",
 ];
-/** Menu actions that are hidden, instead of disabled, when they're unavailable. */
-const hiddenIfUnavailable =
-  /^break-|^what-if-|^compare-with$|^toggle-journey-connection$|^expand-|^collapse-|^unwrap$|^exit-focus$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
 
 export function CanvasMenus() {
   return (
@@ -96,8 +106,11 @@ function ContextMenu() {
   const items = useMemo(() => {
     if (menu === null || state === null) return [];
     const ids = menu.on.type === "node" ? nodeActions : menu.on.type === "edge" ? edgeActions : canvasActions;
-    return actionEntries(ids, actions, state, (id) => hiddenIfUnavailable.test(id));
-  }, [menu, state, actions]);
+    const commands = actionEntries(ids, actions, state, () => true);
+    const isAnnotation = menu.on.type === "node" && state.design.annotations.has(menu.on.id);
+    const hasStyles = isAnnotation && requireEditable(state) === null;
+    return hasStyles ? [...styleMenus(tools.session, selectedItems(state)), ...commands] : commands;
+  }, [tools, menu, state, actions]);
   return (
     <MenuAtPoint
       point={menu?.point ?? null}

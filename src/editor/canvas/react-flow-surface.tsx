@@ -37,14 +37,14 @@ import { ConnectionEdge } from "./edges/connection-edge.tsx";
 import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
-import { clientPoint, focusItem } from "./focus.ts";
+import { clientPoint, focusItem, itemIdAt } from "./focus.ts";
 import { ContainerNode } from "./groups/container-node.tsx";
 import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
+import { inkToolOf } from "./ink-tool.ts";
 import { dropOnDatabase } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { RatePrompt } from "./keyboard/rate-prompt.tsx";
-import { Highlights } from "./node-views/highlights.tsx";
 import { SelectedName } from "./node-views/selected-name.tsx";
 import { AnnotationNode } from "./nodes/annotation-node.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
@@ -110,7 +110,7 @@ export function FlowSurface() {
       multiSelectionKeyCode={null}
       selectionOnDrag={tool === "select" && !isTouch && !isSpaceHeld}
       selectionMode={SelectionMode.Partial}
-      panOnDrag={isPanning || isTouch ? bothButtons : middleButton}
+      panOnDrag={isPanning || (isTouch && inkToolOf(tool) !== "area") ? bothButtons : middleButton}
       panOnScroll
       panOnScrollSpeed={1}
       zoomOnDoubleClick={false}
@@ -136,7 +136,6 @@ const layers = (
     <EdgeHeads />
     <PixelScaleSync />
     <DragOverlays />
-    <Highlights />
     <ReparentFlash />
     <CallOrder />
     <SelectedName />
@@ -162,7 +161,10 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
     let pointerDownPoint: Position | null = null;
     // React Flow would track key events instead, so a modifier would stick if the system took its `keyup`.
     const readModifiers = (event: MouseEvent | ReactTouchEvent) => {
-      const multiSelectionActive = extendsSelection(event);
+      // Only a click removes an item from the selection, because Shift also locks a drag to an axis.
+      const mayDragSelection =
+        event.type !== "click" && session.store.getState().selectedNodes.has(itemIdAt(event.target) ?? "");
+      const multiSelectionActive = extendsSelection(event) && !mayDragSelection;
       if (flowStore.getState().multiSelectionActive !== multiSelectionActive)
         flowStore.setState({ multiSelectionActive });
     };
@@ -205,6 +207,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       onNodeDragStart: (event: globalThis.MouseEvent | TouchEvent, _node: FlowNode, nodes: FlowNode[]) => {
         const point = pointer(event);
         const offset = point === null || pointerDownPoint === null ? zeroPoint : offsetBetween(pointerDownPoint, point);
+        canvas.dragAlongAxis(event.shiftKey);
         canvas.startDrag(nodes, offset, event.altKey);
         lastViewport = view.viewport();
         frame = view.frame();
@@ -212,6 +215,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       },
       onNodeDrag: (event: globalThis.MouseEvent | TouchEvent, node: FlowNode) => {
         if (!canvas.isDragging()) return setIsAutoPanEnabled(false);
+        canvas.dragAlongAxis(event.shiftKey);
         canvas.dragAsCopy(event.altKey && !isFrame(node));
         if (canAutoPan(event)) setIsAutoPanEnabled(true);
         const { x, y } = lastViewport;

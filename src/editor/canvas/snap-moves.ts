@@ -1,7 +1,7 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { translate } from "#src/core/design/geometry/box.ts";
+import { offsetBetween, translate } from "#src/core/design/geometry/box.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { align, type Guide } from "./alignment.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
@@ -56,4 +56,16 @@ export function offsetMoves(
       ? { ...change, position: translate(change.position, offset) }
       : change,
   );
+}
+
+/** Keeps a drag on the axis along which it has moved farther. `origins` has the nodes as they were before the drag. */
+export function lockToAxis(
+  changes: readonly NodeChange<FlowNode>[],
+  origins: ReadonlyMap<string, Pick<FlowNode, "position">>,
+): readonly NodeChange<FlowNode>[] {
+  const first = changes.find((change) => change.type === "position");
+  const origin = first && origins.get(first.id);
+  if (first?.position === undefined || origin === undefined) return changes;
+  const { x, y } = offsetBetween(first.position, origin.position);
+  return offsetMoves(changes, Math.abs(x) < Math.abs(y) ? { x, y: 0 } : { x: 0, y });
 }

@@ -18,6 +18,7 @@ import { Toolbar } from "radix-ui";
 import type { ReactElement, ReactNode } from "react";
 import type { Tool } from "#src/editor/session/session.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { isContainerTool, pendingComponent, toolNameOf } from "#src/editor/shared/components/node-creation.ts";
 import { wideToolbarQuery } from "#src/editor/shared/pane-layout.ts";
 import { useAction, useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -28,7 +29,7 @@ import styles from "./drawing-tools.module.css";
 interface ToolEntry {
   readonly actionId: string;
   readonly Icon: LucideIcon;
-  /** The `toolNameOf` the tool that the action activates, if any. */
+  /** The `buttonNameOf` the tool that the action activates, if any. */
   readonly toolName?: string;
 }
 
@@ -41,7 +42,7 @@ const entries: readonly ToolEntry[] = [
   { actionId: "add-text", Icon: Type, toolName: "text" },
   { actionId: "add-note", Icon: StickyNote, toolName: "note" },
   { actionId: "tool-pen", Icon: Pencil, toolName: "pen" },
-  { actionId: "add-frame", Icon: Frame, toolName: "frame" },
+  { actionId: "tool-container", Icon: Frame, toolName: "container" },
   { actionId: "tool-eraser", Icon: Eraser, toolName: "eraser" },
   { actionId: "tool-line", Icon: Minus, toolName: "line" },
   { actionId: "tool-actor", Icon: UserRound },
@@ -54,7 +55,7 @@ export function DrawingTools(): ReactElement {
   const isMedium = useMedia("(min-width: 1000px), (min-width: 900px) and (not (pointer: coarse))");
   const buttonCount = isWide ? 8 : isMedium ? 4 : 0;
   const overflow = entries.slice(buttonCount);
-  const active = useSession(({ tool }) => overflow.find(({ toolName }) => toolName === toolNameOf(tool)));
+  const active = useSession(({ tool }) => overflow.find(({ toolName }) => toolName === buttonNameOf(tool)));
   const TriggerIcon = active?.Icon ?? ChevronDown;
   return (
     <Toolbar.Root className={styles["tools"]} aria-label="Tools">
@@ -77,7 +78,7 @@ export function DrawingTools(): ReactElement {
 
 function ToolButton({ actionId, Icon, toolName }: ToolEntry): ReactNode {
   const found = useAction(actionId);
-  const isActive = useSession(({ tool }) => toolNameOf(tool) === toolName);
+  const isActive = useSession(({ tool }) => buttonNameOf(tool) === toolName);
   if (found === null) return null;
   const { name, shortcuts, run } = found.action;
   const shortcut = shortcuts.find((keys) => keys.length === 1);
@@ -105,7 +106,7 @@ function OverflowEntries({ tools }: { readonly tools: readonly ToolEntry[] }): R
   return <MenuEntries entries={[...toolEntries, ...actionEntries(["-", "keep-tool"], actions, state)]} />;
 }
 
-/** Returns the tool's name, such as "pan", or the type that it adds, such as "client". */
-function toolNameOf(tool: Tool): string {
-  return typeof tool === "string" ? tool : Object.values(tool).join(" ");
+/** All shapes share one button, and so do all containers. */
+function buttonNameOf(tool: Tool): string {
+  return isContainerTool(tool) ? "container" : (pendingComponent(tool)?.kind ?? toolNameOf(tool));
 }

@@ -81,7 +81,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         name: "Focus next pane",
         group: "panes",
         shortcuts: ["F6"],
-        keywords: ["focus", "palette", "canvas", "dial", "pane"],
+        keywords: ["focus", "palette", "canvas", "style", "dial", "pane"],
         run: () => focusNextRegion(1),
       },
       {

@@ -7,7 +7,8 @@ import type { ImageBackground, ImageTheme } from "#src/io/svg/image-options.ts";
 export interface ImagePreferences {
   /** Independent of the screen theme. It starts light, because most images end up in documents or on paper. */
   readonly theme: ImageTheme;
-  readonly background: ImageBackground;
+  /** Follows the theme until the user chooses one. */
+  readonly background?: ImageBackground;
   readonly hasTitle: boolean;
   readonly hasLegend: boolean;
   /** Whether the selected journey is highlighted, as on the canvas. */
@@ -16,7 +17,6 @@ export interface ImagePreferences {
 
 export const defaultImagePreferences: ImagePreferences = {
   theme: "light",
-  background: "canvas",
   hasTitle: false,
   hasLegend: false,
   hasJourney: true,

@@ -105,15 +105,14 @@ function Entry({ entry, hasIcons }: EntryProps) {
   const keys = entry.shortcut ?? entry.letter;
   const content = (
     <>
-      {hasIcons ? (
-        <span className={styles["icon"]}>{entry.checked === undefined ? entry.icon : entry.checked && <Check />}</span>
-      ) : null}
+      {hasIcons ? <span className={styles["icon"]}>{entry.icon ?? (entry.checked && <Check />)}</span> : null}
       <span className={styles["label"]}>
         {isolateRtl(entry.label)}
         {entry.disabledReason === undefined ? null : (
           <span className={styles["reason"]}>{isolateRtl(entry.disabledReason)}</span>
         )}
       </span>
+      {entry.icon && entry.checked ? <Check size={14} /> : null}
       {keys === undefined ? null : <span className={styles["keys"]}>{formatShortcut(keys)}</span>}
     </>
   );

@@ -1,45 +1,62 @@
 import { succeed } from "#src/core/util/result.ts";
-import type { Command, DesignNode, Table } from "../document.ts";
+import type { Command, Table } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { canvasItem } from "../queries.ts";
-import type { Color } from "../style/style.ts";
+import { type StyledItem, styleField, styleKeysOf, styleValueOf } from "../style/item-style.ts";
+import type { StyleKey, StyleValue } from "../style/style.ts";
 import { applyEach, mapRecords, rejectUnknownId, withField } from "./command-result.ts";
 import { setSettings } from "./setting-commands.ts";
 
-/** Sets the highlight color of nodes and the color of annotations. Null clears the color. */
-export const setHighlight: Command<{ readonly ids: Iterable<string>; readonly color: Color | null }> = (
-  design,
-  { ids, color },
-) => {
-  const selected = new Set(ids);
-  const unknown = [...selected].find((id) => canvasItem(design, id) === undefined);
-  if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
-  const nodes = setOnSelected(design.nodes, selected, "highlight", color ?? undefined);
-  const annotations = setOnSelected(design.annotations, selected, "colour", color ?? undefined);
-  return succeed(
-    nodes === design.nodes && annotations === design.annotations ? design : { ...design, nodes, annotations },
-  );
-};
+/** Null restores a property's default. */
+type StyleChange = { readonly [Key in StyleKey]?: StyleValue<Key> | null };
 
-/** The color and settings copied from a node. */
-export interface CopiedStyle extends Partial<Pick<DesignNode, "kind" | "settings">> {
-  readonly color: Color | null;
-}
-
-export interface PasteStyleArgs {
+interface SetStyleArgs {
   readonly ids: Iterable<string>;
-  readonly style: CopiedStyle;
+  readonly style: StyleChange;
   readonly kinds: KindDirectory;
 }
 
-/** Applies the copied color to nodes and annotations. Nodes of the same kind also get the copied settings. */
-export const pasteStyle: Command<PasteStyleArgs> = (design, { ids, style, kinds }) => {
-  const all = [...ids];
-  const colored = setHighlight(design, { ids: all, color: style.color });
-  if (!colored.ok || style.kind === undefined) return colored;
-  const sameKind = all.filter((id) => design.nodes.get(id)?.kind === style.kind);
-  return applyEach(colored.value, sameKind, (changed, id) =>
-    setSettings(changed, { id, settings: style.settings ?? {}, kinds }),
+/** Styles nodes, edges, and annotations. Each item takes only the properties that apply to it. */
+export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) => {
+  const selected = new Set(ids);
+  const unknown = [...selected].find((id) => !canvasItem(design, id) && !design.edges.has(id));
+  if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
+
+  function restyle<Item extends StyledItem>(item: Item): Item {
+    if (!selected.has(item.id)) return item;
+    let styled = item;
+    for (const key of styleKeysOf(item, kinds.isContainer)) {
+      const value = style[key] ?? undefined;
+      if (key in style && value !== styleValueOf(item, key))
+        styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
+    }
+    return styled;
+  }
+
+  return succeed({
+    ...design,
+    nodes: mapRecords(design.nodes, restyle),
+    edges: mapRecords(design.edges, restyle),
+    annotations: mapRecords(design.annotations, restyle),
+  });
+};
+
+interface PasteStyleArgs {
+  readonly ids: readonly string[];
+  readonly from: StyledItem;
+  readonly kinds: KindDirectory;
+}
+
+/** Gives items the style of another item. Nodes of the same kind also get its settings. */
+export const pasteStyle: Command<PasteStyleArgs> = (design, { ids, from, kinds }) => {
+  const style = Object.fromEntries(
+    styleKeysOf(from, kinds.isContainer).map((key) => [key, styleValueOf(from, key) ?? null]),
+  );
+  const styled = setStyle(design, { ids, style, kinds });
+  if (!styled.ok || !("kind" in from)) return styled;
+  const sameKind = ids.filter((id) => design.nodes.get(id)?.kind === from.kind);
+  return applyEach(styled.value, sameKind, (changed, id) =>
+    setSettings(changed, { id, settings: from.settings ?? {}, kinds }),
   );
 };
 

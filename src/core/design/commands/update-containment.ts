@@ -1,4 +1,4 @@
-import { descending, minBy, unique } from "#src/core/util/collections.ts";
+import { descending, idsOf, minBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode } from "../document.ts";
@@ -61,13 +61,20 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
   return succeed(growAncestors({ ...next, annotations }, [...reparented, ...selected], kinds));
 };
 
-/** Adds a node. A container adopts the nodes that it covers. */
+/** Adds a node. A container adopts the nodes and annotations that it covers. */
 export const addNodeAndAdopt: Command<{ readonly node: DesignNode; readonly kinds: KindDirectory }> = (
   design,
   { node, kinds },
 ) => {
   const added = addNode(design, { node, kinds });
-  return added.ok && kinds.isContainer(node.kind) ? updateContainment(added.value, { ids: [node.id], kinds }) : added;
+  if (!added.ok || !kinds.isContainer(node.kind)) return added;
+  const boxes = itemBoxesOf(added.value, kinds.isContainer);
+  const area = boxes.get(node.id);
+  const enclosed = [...design.annotations.values()].filter(({ id, pinnedTo }) => {
+    const box = boxes.get(id);
+    return pinnedTo === undefined && area && box && containsBox(area, box);
+  });
+  return updateContainment(added.value, { ids: idsOf([node, ...enclosed]), kinds });
 };
 
 type ResizeArgs = Parameters<typeof resizeContainer>[1];
@@ -100,7 +107,7 @@ function findContainerAt(
 }
 
 /** Grows containers to enclose their children, innermost first. Never shrinks a container. */
-function growAncestors(design: Design, ids: readonly string[], kinds: KindDirectory): Design {
+export function growAncestors(design: Design, ids: readonly string[], kinds: KindDirectory): Design {
   const ancestors = unique(ids.flatMap((id) => ancestorsOf(design, id)));
   const innerFirst = ancestors.sort(descending((item) => ancestorsOf(design, item).length));
   let next = design;

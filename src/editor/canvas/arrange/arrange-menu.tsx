@@ -2,13 +2,16 @@ import { useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { groupItems } from "#src/core/design/commands/group-commands.ts";
-import { type CopiedStyle, pasteStyle } from "#src/core/design/commands/style-commands.ts";
+import { pasteStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import type { StyledItem } from "#src/core/design/style/item-style.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { selectedItems } from "#src/editor/session/style-actions.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -44,7 +47,7 @@ export function ArrangeMenu() {
         const { selectedNodes } = tools.session.store.getState();
         const box = boundsOfItems(tools, selectedNodes);
         const button = document.querySelector('[data-action="wrap"]');
-        if (button !== null && getComputedStyle(button).visibility === "visible") {
+        if (button !== null) {
           const { left, bottom } = button.getBoundingClientRect();
           setPoint({ x: left, y: bottom + 4 });
         } else if (box !== null) setPoint(tools.view.toClient(centerOf(box)));
@@ -97,11 +100,11 @@ function wrapSelection(tools: CanvasTools, option: GroupOption): void {
 }
 
 /** The most recently copied properties. They last until the page closes, so they can be pasted into another design. */
-let copied: CopiedStyle | null = null;
+let copied: StyledItem | undefined;
 
 const keywords = ["style", "colour", "color", "highlight", "settings", "format painter"];
 
-/** Actions that copy an item's color and settings to other items. */
+/** Actions that copy an item's style and settings to other items. */
 function copyPropertiesActions(session: Session): readonly Action[] {
   const state = session.store.getState;
   return [
@@ -111,14 +114,10 @@ function copyPropertiesActions(session: Session): readonly Action[] {
       group: "edit",
       shortcuts: ["Ctrl+Alt+C"],
       keywords,
-      disabledReason: ({ selectedNodes }) => (selectedNodes.size === 1 ? null : "Select one component or note first."),
+      disabledReason: (current) => (selectedItems(current).length === 1 ? null : "Select one item first."),
       run() {
-        const { design, selectedNodes } = state();
-        const [id = ""] = selectedNodes;
-        const node = design.nodes.get(id);
-        const color = node?.highlight ?? design.annotations.get(id)?.colour ?? null;
-        copied = node === undefined ? { color } : { color, kind: node.kind, settings: node.settings ?? {} };
-        session.notify("info", "Color and settings copied.");
+        [copied] = selectedItems(state());
+        session.notify("info", "Style and settings copied.");
       },
     },
     {
@@ -127,19 +126,15 @@ function copyPropertiesActions(session: Session): readonly Action[] {
       group: "edit",
       shortcuts: ["Ctrl+Alt+V"],
       keywords,
-      disabledReason: ({ selectedNodes }) =>
-        copied === null
-          ? "Copy a component's properties first."
-          : selectedNodes.size === 0
-            ? "Nothing is selected."
-            : null,
+      disabledReason(current) {
+        if (copied === undefined) return "Copy an item's properties first.";
+        return selectedItems(current).length === 0 ? "Nothing is selected." : null;
+      },
       run() {
-        const { design, selectedNodes } = state();
-        if (copied === null) return;
-        const isSameKind = [...selectedNodes].some((id) => design.nodes.get(id)?.kind === copied?.kind);
-        const subject = isSameKind ? "properties" : "color";
-        const label = `Paste ${subject} to ${describeItems(design, selectedNodes)}`;
-        session.runOrNotify(label, pasteStyle, { ids: selectedNodes, style: copied, kinds: kindDirectory });
+        if (copied === undefined) return;
+        const ids = idsOf(selectedItems(state()));
+        const label = `Paste properties to ${describeItems(state().design, ids)}`;
+        session.runOrNotify(label, pasteStyle, { ids, from: copied, kinds: kindDirectory });
       },
     },
   ];

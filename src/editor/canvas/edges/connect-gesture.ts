@@ -1,8 +1,10 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
-import { invalidCallReason, reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
+import { invalidCallReason } from "#src/core/design/commands/rewire-commands.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
+import type { Side } from "#src/core/design/style/style.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -12,13 +14,15 @@ import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
 import { deselectOnReturn } from "../deselect-on-return.ts";
 import type { ClientEvent } from "../focus.ts";
-import { clientPoint, componentIdAt } from "../focus.ts";
+import { clientPoint } from "../focus.ts";
 import { getObstacleBoxes } from "../placement/drop-positions.ts";
+import { cardAttachmentAt } from "./attachments.ts";
 import { findFreeCenterInColumn } from "./edge-insertion.ts";
+import { moveConnectionEnd } from "./move-connection-end.ts";
 import { computeNewNodeCenter } from "./new-node-center.ts";
 
 /** Pointer movement up to this many pixels counts as a click, not a drag. */
-const clickTolerance = 5;
+export const clickTolerance = 5;
 
 /**
  * Starts creating an edge or moving one of its ends, by dragging or by two clicks. If a new edge ends on empty canvas,
@@ -31,12 +35,14 @@ export function startConnection(
 ): void {
   const { canvas, session, view } = tools;
 
+  const attachmentAt = (pointer: ClientEvent) =>
+    cardAttachmentAt(canvas.getState(), view.toCanvas(clientPoint(pointer)));
   const update = (pointer: ClientEvent, mode: PendingConnection["mode"]) =>
     canvas.setState({
       connection: {
         ...start,
         point: view.toCanvas(clientPoint(pointer)),
-        hoveredNodeId: componentIdAt(clientPoint(pointer)),
+        hoveredNodeId: attachmentAt(pointer)?.id ?? null,
         mode,
       },
     });
@@ -44,11 +50,11 @@ export function startConnection(
 
   function finish(pointer: ClientEvent): void {
     stop();
-    const over = componentIdAt(clientPoint(pointer));
+    const { id: over = null, side } = attachmentAt(pointer) ?? {};
     const members = canvas.getState().groups.members.get(over ?? "");
     if (members !== undefined) canvas.setState({ picker: { ...start, type: "target", among: members } });
     else if (over !== null) {
-      connect(session, start, over);
+      connect(session, start, over, side);
       if (start.edge === undefined) deselectOnReturn(tools, start.from);
     } else if (start.edge === undefined) {
       const caller = canvas.getState().boxes.get(start.from);
@@ -95,12 +101,17 @@ export function startConnection(
 }
 
 /** Adds and selects an edge, or reconnects the edge whose end is being dragged. */
-export function connect(session: Session, { from, edge }: Pick<PendingConnection, "from" | "edge">, to: string): void {
+export function connect(
+  session: Session,
+  { from, edge }: Pick<PendingConnection, "from" | "edge">,
+  to: string,
+  side?: Side,
+): void {
   const { design } = session.store.getState();
-  if (to === from) return;
+  if (to === from && (edge === undefined || design.edges.get(edge.id)?.[edge.end] !== to)) return;
   if (edge !== undefined) {
-    session.runOrNotify("Reconnect", reconnectEdge, { id: edge.id, [edge.end]: to, kinds: kindDirectory });
-    notifyIfDrawnOnly(session, edge.id);
+    session.runOrNotify("Reconnect", moveConnectionEnd, { ...edge, to, side });
+    if (design.edges.get(edge.id)?.[edge.end] !== to) notifyIfDrawnOnly(session, edge.id);
     return;
   }
   const existing = [...design.edges.values()].find(({ source, target }) => source === from && target === to);
@@ -122,7 +133,7 @@ export function connect(session: Session, { from, edge }: Pick<PendingConnection
 export function notifyIfDrawnOnly(session: Session, id: string): void {
   const { design } = session.store.getState();
   const edge = design.edges.get(id);
-  if (edge?.drawnOnly !== true) return;
+  if (edge?.drawnOnly !== true || touchesShape(design, edge)) return;
   const isReply = edge.guessed?.["drawnOnly"] === "reply";
   const reason = isReply
     ? `It looks like the response to a call from ${nameOf(design, edge.target)}.`

@@ -1,11 +1,15 @@
-import type { CSSProperties, PointerEvent } from "react";
+import type { CSSProperties, PointerEvent, ReactElement } from "react";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { sides } from "#src/core/design/style/style.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import styles from "../nodes/node.module.css";
+import { clientPoint } from "../focus.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
-import { startConnection } from "./connect-gesture.ts";
-
-const sides = ["left", "right", "top", "bottom"] as const;
+import { clickTolerance, startConnection } from "./connect-gesture.ts";
+import styles from "./connection-handles.module.css";
 
 /**
  * Four handles and a border that start a connection. They appear on the hovered node, or else on the selected node, but
@@ -24,6 +28,18 @@ export function ConnectionHandles({ id, selected }: { readonly id: string; reado
 function HandleElements({ id }: { readonly id: string }) {
   const tools = useCanvasTools();
   const style = { "--pixel": useUnitsPerPixel() } as CSSProperties;
+  const node = useSession(({ design }) => design.nodes.get(id));
+  const canConnect = useSession(({ tool }) => tool === "select" || tool === "arrow");
+  if (node === undefined || !canConnect) return null;
+  // A click on the band still selects the node.
+  const awaitDrag = (down: PointerEvent): void => {
+    let isWaiting = down.button === 0;
+    followPointer((move) => {
+      if (!isWaiting || distanceBetween(clientPoint(down), clientPoint(move)) <= clickTolerance) return;
+      isWaiting = false;
+      startConnection(tools, { from: id }, down);
+    });
+  };
   const startDrag = (event: PointerEvent) => {
     if (event.button !== 0) return;
     event.stopPropagation();
@@ -33,8 +49,8 @@ function HandleElements({ id }: { readonly id: string }) {
   // Keep the handles out of the tab order, because keyboard users connect with a command.
   return (
     <>
-      <svg className={`nodrag nopan ${styles["pull"]}`} style={style} aria-hidden="true" onPointerDown={startDrag}>
-        <rect width="100%" height="100%" rx={8} />
+      <svg className={`nodrag nopan ${styles["band"]}`} style={style} aria-hidden="true" onPointerDown={awaitDrag}>
+        {outlineOf(node)}
       </svg>
       {sides.map((side) => (
         <button
@@ -50,4 +66,11 @@ function HandleElements({ id }: { readonly id: string }) {
       ))}
     </>
   );
+}
+
+function outlineOf({ shape, size: { width, height } = nodeSize }: DesignNode): ReactElement {
+  if (shape === "diamond")
+    return <polygon points={`${width / 2},0 ${width},${height / 2} ${width / 2},${height} 0,${height / 2}`} />;
+  const radius = shape === "ellipse" ? "50%" : 8;
+  return <rect width="100%" height="100%" rx={radius} ry={radius} />;
 }

@@ -1,5 +1,4 @@
 import { useLayoutEffect, useRef } from "react";
-import { useStore } from "zustand";
 import { kindDirectory } from "#library/catalog.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
@@ -8,8 +7,8 @@ import { boxBetween, offsetBetween, zeroPoint } from "#src/core/design/geometry/
 import { nextId } from "#src/core/design/ids.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
-import { ColorPicker } from "#src/editor/widgets/fields/color-picker.tsx";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
+import { constrainSquare } from "../constrain.ts";
 import type { InkTool } from "../ink-tool.ts";
 import { drawArea, findEnclosedNodes } from "../insert/draw-area.ts";
 import { dropLocationAt } from "../placement/drop-positions.ts";
@@ -19,6 +18,7 @@ import styles from "./ink.module.css";
 import { createLaserTool } from "./laser-tool.ts";
 import { captureGestures, type GestureHandler } from "./pointer-gesture.ts";
 import { pathOf, simplifyStroke, toStoredStroke } from "./stroke.ts";
+import { PenStrip, TypeStrip } from "./tool-strip.tsx";
 
 interface InkLayerProps {
   readonly frame: HTMLElement;
@@ -41,7 +41,7 @@ export function InkLayer({ frame, tool }: InkLayerProps) {
     const release = captureGestures(frame, handler, {
       isShared: tool === "laser" || tool === "area",
       blocksPanning: tool === "area",
-      shouldIgnore: (event) => tools.canvas.getState().isSpaceHeld || (tool === null && event.pointerType !== "pen"),
+      shouldIgnore: (event) => tools.canvas.getState().isSpaceHeld || (tool === null && !isStylusInk(tools, event)),
     });
     return () => {
       release();
@@ -56,9 +56,16 @@ export function InkLayer({ frame, tool }: InkLayerProps) {
       <div className={styles["trail"]} aria-hidden="true">
         <canvas ref={trail} />
       </div>
-      {tool === "pen" ? <PenColors /> : null}
+      {tool === "pen" ? <PenStrip /> : null}
+      {tool === "area" ? <TypeStrip /> : null}
     </>
   );
+}
+
+/** With the select tool, a stylus draws everywhere except on handles. It operates any other tool as a mouse does. */
+function isStylusInk({ session }: CanvasTools, { pointerType, target }: PointerEvent): boolean {
+  const isOnHandle = target instanceof Element && target.closest(".nodrag") !== null;
+  return pointerType === "pen" && !isOnHandle && session.store.getState().tool === "select";
 }
 
 function createToolHandler(tools: CanvasTools, tool: InkTool | null, line: SVGPathElement): GestureHandler {
@@ -67,17 +74,8 @@ function createToolHandler(tools: CanvasTools, tool: InkTool | null, line: SVGPa
   return tool === "arrow" || tool === "line" ? createArrowTool(tools, line, tool) : createPenTool(tools, line);
 }
 
-function PenColors() {
-  const color = useStore(preferences, ({ penColor }) => penColor);
-  return (
-    <div className={styles["colours"]}>
-      <ColorPicker label="Pen color" value={color} onChange={(penColor) => preferences.setState({ penColor })} />
-    </div>
-  );
-}
-
 /**
- * Creates the tool that drags out a container or frame. During the drag, `line` shows the rectangle and enclosed nodes
+ * Creates the tool that drags out a box, shape, or container. During the drag, `line` shows the rectangle and enclosed nodes
  * are outlined.
  */
 function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandler {
@@ -93,8 +91,8 @@ function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandle
       [from, to] = [point, point];
       line.style.strokeWidth = "1.5px";
     },
-    move(point) {
-      to = point;
+    move(point, isConstrained) {
+      to = isConstrained ? constrainSquare(from, point) : point;
       const { left, top } = line.ownerSVGElement?.getBoundingClientRect() ?? { left: 0, top: 0 };
       line.setAttribute("d", `M${from.x - left} ${from.y - top}H${to.x - left}V${to.y - top}H${from.x - left}Z`);
       const inside = findEnclosedNodes(tools, area());

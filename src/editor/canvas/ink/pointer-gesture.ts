@@ -6,7 +6,8 @@ import { rejectPalms } from "./palm-rejection.ts";
 /** A tool's handlers for one pointer gesture. Positions are in client pixels. */
 export interface GestureHandler {
   start(point: Position): void;
-  move(point: Position): void;
+  /** `isConstrained` is true while Shift is held. */
+  move(point: Position, isConstrained: boolean): void;
   /** `isCommitted` is false if Escape or a second finger canceled the gesture. */
   end(isCommitted: boolean): void;
 }
@@ -62,7 +63,8 @@ export function captureGestures(
       if (event.pointerType === "pen") fingers.clear();
       // A new pointer cancels the gesture of the previous one.
       finish(false);
-      const isOnControl = event.target instanceof Element && event.target.closest("button, input, textarea") !== null;
+      const isOnControl =
+        event.target instanceof Element && event.target.closest("button, input, textarea, [role=toolbar]") !== null;
       isCaptured = event.button === 0 && fingers.size < 2 && !isOnControl && !shouldIgnore(event);
       if (!isCaptured) return;
       if (!isShared) event.stopPropagation();
@@ -87,7 +89,7 @@ export function captureGestures(
         pendingStart = null;
       }
       const steps = event.getCoalescedEvents();
-      for (const step of steps.length === 0 ? [event] : steps) handler.move(clientPoint(step));
+      for (const step of steps.length === 0 ? [event] : steps) handler.move(clientPoint(step), event.shiftKey);
     },
     options,
   );

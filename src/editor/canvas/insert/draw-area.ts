@@ -1,12 +1,13 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { areaOf, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
-import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
+import { type NodeChoice, pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";
-import { addAnnotationAt, placeContainer, placeNode } from "../placement/place-node.ts";
+import { addAnnotationAt, placeNode, placeNodeInBox } from "../placement/place-node.ts";
 
 /** Minimum side of a dragged rectangle, in canvas units. Smaller rectangles get the default size. */
 const minSide = 48;
@@ -20,10 +21,7 @@ export function findEnclosedNodes({ canvas, session }: CanvasTools, area: Box): 
   );
 }
 
-/**
- * Creates a frame or container from a rectangle dragged with the active tool. The plain box tool creates a boundary if
- * the rectangle surrounds nodes, and a centered node otherwise.
- */
+/** Creates an item from a rectangle dragged with the active tool. A box that surrounds nodes becomes a boundary. */
 export function drawArea(tools: CanvasTools, box: Box): void {
   const { design, tool } = tools.session.store.getState();
   const center = centerOf(box);
@@ -35,11 +33,19 @@ export function drawArea(tools: CanvasTools, box: Box): void {
   const nodeSpec = pendingComponent(tool);
   if (nodeSpec === null) return;
   const inside = outermost(design, findEnclosedNodes(tools, box));
-  const isContainer = isContainerKind(nodeSpec.kind) || (nodeSpec.kind === plainKind && inside.length > 0);
-  if (!isContainer || !isLarge) {
-    placeNode(tools, nodeSpec, center);
-    return;
-  }
-  const container = nodeSpec.kind === plainKind ? { kind: "boundary" } : nodeSpec;
-  placeContainer(tools, container, box, inside.length === 0 ? "" : ` around ${describeItems(design, inside)}`);
+  const isAround = inside.length > 0 && nodeSpec.variant !== "ellipse" && nodeSpec.variant !== "diamond";
+  const choice = isAround && nodeSpec.kind === plainKind ? { kind: "boundary" } : nodeSpec;
+  const contents = isAround ? ` around ${describeItems(design, inside)}` : "";
+  if (isDeliberateSize(choice, box)) placeNodeInBox(tools, choice, box, contents);
+  else placeNode(tools, nodeSpec, center);
+}
+
+/** A component keeps the default size unless it's drawn this many times as wide or tall. */
+const deliberateScale = 1.4;
+
+/** Returns false for a slip of the pointer, or a rough outline of a default card. */
+function isDeliberateSize({ kind, variant }: NodeChoice, { width, height }: Size): boolean {
+  if (isContainerKind(kind)) return Math.min(width, height) >= minSide;
+  if (variant !== undefined) return Math.max(width, height) >= minSide / 2;
+  return Math.max(width / nodeSize.width, height / nodeSize.height) >= deliberateScale;
 }

@@ -9,7 +9,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { boxStyle, CanvasPortal } from "../portals.tsx";
-import { revealWithDiagram } from "../reveal-items.ts";
+import { revealAddition } from "../use-auto-fit.ts";
 import { type AddedItems, findAddedItems } from "./added-items.ts";
 import styles from "./ghost-preview.module.css";
 
@@ -97,10 +97,9 @@ function listGhostItems({ nodes, containers, notes }: AddedItems): readonly Ghos
   ];
 }
 
-/** Scrolls the items into view, along with the rest of the diagram if both fit. */
 function revealGhosts(tools: CanvasTools, items: readonly GhostItem[]): void {
   const ghosts = boundingBoxOf(items.map(({ box }) => box));
-  revealWithDiagram(tools, ghosts);
+  revealAddition(tools, ghosts);
 }
 
 function GhostNode({ node, box }: { readonly node: DesignNode; readonly box: Box }) {

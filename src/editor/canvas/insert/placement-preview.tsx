@@ -1,10 +1,8 @@
 import { type ComponentProps, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { catalog } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
-import { productName } from "#src/core/component-api/product-name.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { initialNodeSize, pendingComponent } from "#src/editor/shared/components/node-creation.ts";
+import { componentTitle, initialNodeSize, pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { type ComponentDropTarget, componentDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
@@ -65,7 +63,7 @@ interface GhostProps extends Pick<ComponentProps<"div">, "ref" | "hidden" | "sty
 /** The outline of a new component, centered on the client position in its `translate` style. */
 function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
   const { width, height } = initialNodeSize(nodeSpec);
-  const Icon = kindIcons.get(nodeSpec.kind);
+  const Icon = "variant" in nodeSpec ? undefined : kindIcons.get(nodeSpec.kind);
   return createPortal(
     <div
       {...props}
@@ -75,7 +73,7 @@ function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
       data-placement-preview
     >
       {Icon === undefined ? null : <Icon size={20} />}
-      {nodeSpec.preset === undefined ? catalog.get(nodeSpec.kind)?.title : productName(nodeSpec.preset)}
+      {componentTitle(nodeSpec)}
       <DatabaseTargets kind={nodeSpec.kind} />
     </div>,
     document.body,

@@ -5,6 +5,7 @@ import type { Command, DesignNode, Position } from "#src/core/design/document.ts
 import { topLeftOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { createNode, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { findClient } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -31,7 +32,7 @@ export function promptForRate(tools: CanvasTools): void {
 /** Adds a client in front of the entry component. Returns its ID, or null if the edit is rejected. */
 function addClient(tools: CanvasTools): string | null {
   const { design } = tools.session.store.getState();
-  const entry = findEntryComponent(design);
+  const entry = findEntryComponent(withoutShapes(design));
   const client = createNode(design, { kind: "client" }, findClientPosition(tools, entry), null);
   return tools.session.runOrNotify(`Add ${client.name}`, addCaller, { client, entry }) ? client.id : null;
 }

@@ -9,10 +9,12 @@ import { type Direction, findNeighborInDirection, stepOf } from "../directional-
 import { storedPositionAfterMove } from "../edges/arrow-nodes.ts";
 import { focusItem } from "../focus.ts";
 import { openInsertPicker } from "../insert/insert-node.ts";
+import { resizeByKey } from "../nodes/size-actions.ts";
 
 /**
  * Handles an arrow key. Alone it nudges the selection, with Ctrl it adds a node in that direction, and with Alt it
- * selects the neighboring node. Ctrl+Right on a selected edge inserts a node. Returns false if the key isn't handled.
+ * selects the neighboring node. Alt+Shift resizes. Ctrl+Right on a selected edge inserts a node.
+ * Returns false if the key isn't handled.
  */
 export function handleArrowKey(
   tools: CanvasTools,
@@ -28,7 +30,8 @@ export function handleArrowKey(
     const caller = design.nodes.get(first);
     if (caller === undefined || isContainerKind(caller.kind)) tools.session.notify("info", "Select a component first.");
     else tools.canvas.setState({ next: { from: first, placement: direction } });
-  } else if (event.altKey) selectNeighbor(tools, first, direction);
+  } else if (event.altKey && event.shiftKey) resizeByKey(tools, direction);
+  else if (event.altKey) selectNeighbor(tools, first, direction);
   else nudge(tools, direction, event.shiftKey ? gridStep : 1);
   return true;
 }

@@ -11,6 +11,7 @@ import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { groupActions } from "../groups/group-actions.ts";
 import { copyToClipboard, cutToClipboard, pasteFromClipboard, pasteTextFromClipboard } from "../insert/clipboard.ts";
+import { sizeActions } from "../nodes/size-actions.ts";
 import { placeConnectedNode, placeNodeInView } from "../placement/place-node.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
 import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
@@ -214,6 +215,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       run: () => void pasteTextFromClipboard(tools),
     },
     ...focusedCanvasActions(tools),
+    ...sizeActions(tools),
     ...toolActions(tools),
     ...groupActions(session),
     {

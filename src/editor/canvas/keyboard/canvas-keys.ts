@@ -1,14 +1,13 @@
 import { useLayoutEffect } from "react";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
-import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { directionOf } from "../directional-navigation.ts";
 import { itemIdAt } from "../focus.ts";
-import { addAnnotationInView, placeNodeInView } from "../placement/place-node.ts";
+import { applyToolInView } from "../placement/place-node.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { handleArrowKey } from "./arrow-keys.ts";
 import { openKindPicker } from "./focused-canvas-actions.ts";
@@ -112,13 +111,8 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
 function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
   const { session } = tools;
   const { design, selectedNodes, selectedEdges, tool } = session.store.getState();
-  const nodeSpec = pendingComponent(tool);
-  if (nodeSpec !== null) {
-    if (event.key === "Enter") placeNodeInView(tools, nodeSpec);
-    return event.key === "Enter";
-  }
-  if (typeof tool !== "string" && "write" in tool) {
-    if (event.key === "Enter") addAnnotationInView(tools, tool.write);
+  if (typeof tool !== "string") {
+    if (event.key === "Enter") applyToolInView(tools);
     return event.key === "Enter";
   }
   const [selected, ...others] = [...selectedNodes, ...selectedEdges];

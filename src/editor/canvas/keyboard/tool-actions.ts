@@ -1,3 +1,4 @@
+import { shapes } from "#src/core/design/style/style.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -15,7 +16,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       name: "Add plain box",
       group: "tools",
       shortcuts: ["R", "2"],
-      keywords: ["rectangle", "part", "undecided"],
+      keywords: ["part", "undecided"],
       run: () => session.setTool({ place: plainKind }),
     },
     {
@@ -23,7 +24,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       name: "Add client",
       group: "tools",
       shortcuts: ["O", "4"],
-      keywords: ["actor", "person", "user", "ellipse"],
+      keywords: ["actor", "person", "user"],
       run: () => session.setTool({ place: "client" }),
     },
     {
@@ -79,14 +80,21 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       isOn: () => canvas.getState().isToolLocked,
       run: () => canvas.setState(({ isToolLocked }) => ({ isToolLocked: !isToolLocked })),
     },
+    ...shapes.map(
+      (variant): Action => ({
+        id: `tool-${variant}`,
+        name: `Add ${variant}`,
+        group: "tools",
+        keywords: ["other shapes"],
+        run: () => session.setTool({ place: plainKind, variant }),
+        ...(variant === "diamond" && { id: "no-diamond", shortcuts: ["D", "3"] }),
+      }),
+    ),
     {
-      id: "no-diamond",
-      name: "Other shapes",
+      id: "tool-container",
+      name: "Add container",
       group: "tools",
-      shortcuts: ["D", "3"],
-      keywords: ["diamond"],
-      isIrreversible: true,
-      run: () => session.notify("info", "Press R for a box or P to draw freehand."),
+      run: () => session.setTool({ place: "boundary" }),
     },
     {
       id: "single-letter-keys",

@@ -7,18 +7,17 @@ import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts
 import type { Annotation, DesignNode, Position } from "#src/core/design/document.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import {
-  bottomRightOf,
-  boxAround,
-  centerOf,
-  offsetBetween,
-  topLeftOf,
-  zeroPoint,
-} from "#src/core/design/geometry/box.ts";
+import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { Color } from "#src/core/design/style/style.ts";
-import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
+import { minSizeOf } from "#src/core/editing/drawing/resize-item.ts";
+import {
+  addConnectedNode,
+  createNode,
+  initialNodeSize,
+  pendingComponent,
+} from "#src/editor/shared/components/node-creation.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -45,12 +44,14 @@ export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center:
   addAndRename(tools, `Add ${recordName(node)}`, node);
 }
 
-/** Adds a container that fills a box and encloses the items in it. `contents` describes them for the undo label. */
-export function placeContainer(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box, contents: string): void {
-  const [start, end] = [snapToGrid(box), snapToGrid(bottomRightOf(box))];
-  const size = { width: end.x - start.x, height: end.y - start.y };
-  const node = { ...createNodeAt(tools, nodeSpec, { ...start, ...size }), size };
-  addAndRename(tools, `Add ${recordName(node)}${contents}`, node);
+/** Adds a node that fills a box. A container encloses the items in it, which `contents` describes for the undo label. */
+export function placeNodeInBox(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box, contents: string): void {
+  const node = createNodeAt(tools, nodeSpec, { ...box, ...snapToGrid(box) });
+  // Snap the size instead of the far corner, so that a square stays square.
+  const { x: width, y: height } = snapToGrid({ x: box.width, y: box.height });
+  const min = minSizeOf(node);
+  const size = { width: Math.max(width, min.width), height: Math.max(height, min.height) };
+  addAndRename(tools, `Add ${recordName(node)}${contents}`, { ...node, size });
 }
 
 /** Creates a node whose parent is the container under the box's center. */
@@ -71,6 +72,14 @@ function addAndRename(tools: CanvasTools, label: string, node: DesignNode): void
 /** Adds a node at the viewport center, or at the nearest free position. */
 export function placeNodeInView(tools: CanvasTools, nodeSpec: ComponentChoice): void {
   placeNode(tools, nodeSpec, findFreeCenter(tools, initialNodeSize(nodeSpec)));
+}
+
+/** Uses the active tool without a pointer. */
+export function applyToolInView(tools: CanvasTools): void {
+  const { tool } = tools.session.store.getState();
+  const nodeSpec = pendingComponent(tool);
+  if (nodeSpec !== null) placeNodeInView(tools, nodeSpec);
+  else if (typeof tool !== "string" && "write" in tool) addAnnotationInView(tools, tool.write);
 }
 
 /** Position of a new downstream node: a direction from its caller, or an explicit center point. */
@@ -140,7 +149,7 @@ export function addAnnotationAt(
 }
 
 /** Adds an annotation by keyboard, next to the selection or in free space. A frame is centered in the viewport. */
-export function addAnnotationInView(tools: CanvasTools, type: TextAnnotationType): void {
+function addAnnotationInView(tools: CanvasTools, type: TextAnnotationType): void {
   const size = defaultAnnotationSize[type];
   const selectionBounds = boundsOfItems(tools, tools.session.store.getState().selectedNodes);
   const topLeft =
@@ -155,7 +164,12 @@ export function addAnnotationInView(tools: CanvasTools, type: TextAnnotationType
 }
 
 function addAndEditText(tools: CanvasTools, type: TextAnnotationType, size: Size, center: Position): void {
-  const id = addTextAnnotation(tools, `Add ${type}`, { type, size }, center);
+  const id = addTextAnnotation(
+    tools,
+    `Add ${type}`,
+    { type, size, ...(type === "text" && { textSize: "medium" }) },
+    center,
+  );
   if (id === null) return;
   releaseTool(tools);
   startEditing(tools, id);
@@ -188,7 +202,7 @@ export function positionAnnotation(
 export function addTextAnnotation(
   { session, canvas }: CanvasTools,
   label: string,
-  content: Pick<Annotation, "type" | "text"> & Required<Pick<Annotation, "size">>,
+  content: Pick<Annotation, "type" | "text" | "textSize"> & Required<Pick<Annotation, "size">>,
   center: Position,
 ): string | null {
   const color: Color | null = content.type === "note" ? "yellow" : null;

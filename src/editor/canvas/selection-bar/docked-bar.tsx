@@ -1,5 +1,4 @@
-import { Focus } from "lucide-react";
-import { useRef } from "react";
+import { type ReactNode, useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
@@ -11,12 +10,11 @@ import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggest
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { Toolbar } from "#src/editor/widgets/toolbar.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
-import { ActionButton } from "../canvas-controls.tsx";
 import { isContainerKind } from "../canvas-store.ts";
 import { placeConnectedNode } from "../placement/place-node.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
-import { NodeToolbarContents } from "./node-toolbar-contents.tsx";
 import styles from "./selection-bar.module.css";
 
 /** Maximum number of suggestions. More don't fit on the narrowest tablet. */
@@ -25,20 +23,38 @@ const maxSuggestions = 2;
 /** Swiping up by this many pixels opens the settings sheet. */
 const swipeThreshold = 24;
 
-/**
- * Touch toolbar for the selected node, docked above the component palette. Tapping a suggestion adds and connects it.
- */
-export function DockedBar({ node }: { readonly node: DesignNode }) {
+interface DockedBarProps {
+  readonly label: string;
+  /** Null unless one node is selected. */
+  readonly node: DesignNode | null;
+  readonly children: ReactNode;
+}
+
+/** Touch toolbar for the selection, docked above the component palette. Tapping a suggestion adds and connects it. */
+export function DockedBar({ label, node, children }: DockedBarProps): ReactNode {
+  const isReadOnly = useIsReadOnly();
+  const slot = document.querySelector("[data-slot=selection]");
+  const isComponent = node !== null && node.shape === undefined && !isContainerKind(node.kind);
+  if (slot === null || (isReadOnly && !isComponent)) return null;
+  return createPortal(
+    // A tap must take the focus, which commits a name that's being typed.
+    <Toolbar aria-label={label} className={styles["docked"]} data-read-only={isReadOnly} onMouseDown={undefined}>
+      {isComponent ? <NodeSummary node={node} /> : null}
+      {children}
+      {isComponent && !isReadOnly ? <NextNodeSuggestions node={node} /> : null}
+    </Toolbar>,
+    slot,
+  );
+}
+
+function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
   const nodeMetrics = useSession((state) => findById(state.report?.nodes, node.id));
   const session = useSessionCommands();
   const openSettings = () => showSettings(session, "nodes", node.id);
-  const isReadOnly = useIsReadOnly();
   const startY = useRef(0);
-  const slot = document.querySelector("[data-slot=selection]");
-  if (slot === null || (isReadOnly && isContainerKind(node.kind))) return null;
   const name = recordName(node);
-  return createPortal(
-    <div role="toolbar" aria-label={`Actions for ${name}`} className={styles["docked"]} data-read-only={isReadOnly}>
+  return (
+    <>
       <button
         type="button"
         className={styles["name"]}
@@ -57,7 +73,6 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           <small>{catalog.get(node.kind)?.title}</small>
         </span>
       </button>
-      {isReadOnly ? <ActionButton id="focus-selection" icon={<Focus />} /> : null}
       <dl className={styles["metrics"]}>
         {nodeSummaryMetrics.map(([metric, label]) => (
           <div key={label}>
@@ -68,10 +83,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           </div>
         ))}
       </dl>
-      {isReadOnly ? null : <NodeToolbarContents node={node} />}
-      {isReadOnly || isContainerKind(node.kind) ? null : <NextNodeSuggestions node={node} />}
-    </div>,
-    slot,
+    </>
   );
 }
 

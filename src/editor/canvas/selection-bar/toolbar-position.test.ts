@@ -1,26 +1,34 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { findToolbarPosition } from "./toolbar-position.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { placeToolbar } from "./toolbar-position.ts";
 
 const frame = { width: 1200, height: 800 };
 const bar = { width: 260, height: 36 };
 const selection = { x: 500, y: 400, width: 194, height: 76 };
+const place = (box: Box, items: Box[], lines: Box[] = []) =>
+  placeToolbar(box, bar, frame, { overlays: [], items, lines });
 
 test("the toolbar is centered above the selection", () => {
-  expect(findToolbarPosition(selection, bar, [], frame)).toEqual({ x: 467, y: 346, ...bar });
+  expect(place(selection, [])).toEqual({ x: 467, y: 338, ...bar });
 });
 
 test("the toolbar moves below the selection if a node or the canvas edge is above it", () => {
   const above = { ...selection, y: 300 };
-  expect(findToolbarPosition(selection, bar, [above], frame)).toEqual({ x: 467, y: 494, ...bar });
-  expect(findToolbarPosition({ ...selection, y: 10 }, bar, [], frame)?.y).toBe(104);
+  expect(place(selection, [above])).toEqual({ x: 467, y: 502, ...bar });
+  expect(place({ ...selection, y: 10 }, []).y).toBe(112);
 });
 
-test("findToolbarPosition returns null if no free position is near the selection", () => {
-  expect(findToolbarPosition(selection, bar, [{ x: 0, y: 0, ...frame }], frame)).toBeNull();
+test("the toolbar avoids lines, unless they're everywhere", () => {
+  expect(place(selection, [], [{ x: 597, y: 0, width: 0, height: 400 }]).y).toBe(502);
+  expect(place(selection, [], [{ x: 0, y: 0, ...frame }]).y).toBe(338);
 });
 
-test("the toolbar never overlaps a node or leaves the canvas", () => {
+test("the toolbar goes to the top of the canvas if no free position is near the selection", () => {
+  expect(place(selection, [{ x: 0, y: 0, ...frame }])).toEqual({ x: 470, y: 8, ...bar });
+});
+
+test("a toolbar near the selection never overlaps a node or leaves the canvas", () => {
   const box = fc.record({
     x: fc.integer({ min: -100, max: 1200 }),
     y: fc.integer({ min: -100, max: 800 }),
@@ -29,8 +37,8 @@ test("the toolbar never overlaps a node or leaves the canvas", () => {
   });
   fc.assert(
     fc.property(fc.array(box, { maxLength: 20 }), (others) => {
-      const position = findToolbarPosition(selection, bar, others, frame);
-      if (position === null) return;
+      const position = place(selection, others);
+      if (position.y === 8) return;
       expect(position.x).toBeGreaterThanOrEqual(0);
       expect(position.x + position.width).toBeLessThanOrEqual(frame.width);
       expect(position.y).toBeGreaterThanOrEqual(0);

@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
@@ -11,28 +12,52 @@ import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 
+/** A component, or else a plain shape or group. */
+export type NodeChoice = ComponentChoice & Pick<Extract<Tool, { place: string }>, "variant">;
+
+/** Returns the tool's name, such as "pan", or the type that it adds, such as "client". */
+export function toolNameOf(tool: Tool): string {
+  if (typeof tool === "string") return tool;
+  return "write" in tool ? tool.write : (tool.variant ?? tool.place);
+}
+
+export function isContainerTool(tool: Tool): boolean {
+  const name = toolNameOf(tool);
+  return name === "frame" || name === "group" || kindDirectory.isContainer(name);
+}
+
 /** Returns the component that the next canvas click places, or null if another tool is active. */
-export function pendingComponent(tool: Tool): ComponentChoice | null {
+export function pendingComponent(tool: Tool): NodeChoice | null {
   if (typeof tool === "string" || "write" in tool) return null;
   const { place, ...choice } = tool;
   return { kind: place, ...choice };
 }
 
-function componentTitle({ kind, preset, product }: ComponentChoice): string {
+export function componentTitle({ kind, preset, product, variant }: NodeChoice): string {
+  if (variant !== undefined) return capitalize(variant);
   if (product !== undefined) return product;
   return preset === undefined ? (catalog.get(kind)?.title ?? kind) : productName(preset);
 }
 
-export function initialNodeSize({ kind }: ComponentChoice): Size {
-  return kindDirectory.isContainer(kind) ? emptyContainerSize : nodeSize;
+const initialShapeSize: Size = { width: 160, height: 96 };
+
+export function initialNodeSize({ kind, variant }: NodeChoice): Size {
+  if (kindDirectory.isContainer(kind)) return emptyContainerSize;
+  return variant === undefined ? nodeSize : initialShapeSize;
+}
+
+function variantFields({ variant }: NodeChoice): Partial<DesignNode> {
+  if (variant === "group") return { settings: { purpose: groupPurpose } };
+  return variant === undefined ? {} : { shape: variant, size: initialShapeSize, textSize: "medium" };
 }
 
 /** Creates a node with an ID and a name that are unique in the design. */
 export function createNode(
   design: Design,
-  component: ComponentChoice,
+  component: NodeChoice,
   position: Position,
   parent: string | null,
 ): DesignNode {
@@ -43,7 +68,7 @@ export function createNode(
   // A CDN's product doesn't say what it caches.
   const caching = component.kind === "cdn" && product ? ["hitRatio", "ttlMs"] : [];
   const guessed = Object.fromEntries(caching.filter((key) => settings?.[key]).map((key) => [key, "product"]));
-  const id = nextId(design, component.kind);
+  const id = nextId(design, component.variant ?? component.kind);
   return {
     id,
     kind: component.kind,
@@ -55,6 +80,7 @@ export function createNode(
     // The cast is safe because the conformance tests check that every preset is valid JSON settings.
     ...(settings && { settings: settings as Settings }),
     guessed: component.kind === "undecided" ? { kind: "name" } : guessed,
+    ...variantFields(component),
   };
 }
 

@@ -1,0 +1,29 @@
+import { Circle, Diamond, Frame, Group, PanelLeft, Square } from "lucide-react";
+import type { ComponentType } from "react";
+import { catalog } from "#library/catalog.ts";
+import { required } from "#src/core/util/required.ts";
+import type { Tool } from "#src/editor/session/session.ts";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
+import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+
+/** One of the things that the box tool or the container tool can draw. */
+export interface DrawnType {
+  readonly title: string;
+  readonly Icon: ComponentType;
+  readonly tool: Tool;
+}
+
+export const boxTypes: readonly DrawnType[] = [
+  { title: "Component", Icon: PanelLeft, tool: { place: plainKind } },
+  { title: "Rectangle", Icon: Square, tool: { place: plainKind, variant: "rectangle" } },
+  { title: "Ellipse", Icon: Circle, tool: { place: plainKind, variant: "ellipse" } },
+  { title: "Diamond", Icon: Diamond, tool: { place: plainKind, variant: "diamond" } },
+];
+
+export const containerTypes: readonly DrawnType[] = [
+  { title: "Group", Icon: Group, tool: { place: "boundary", variant: "group" } },
+  { title: "Frame", Icon: Frame, tool: { write: "frame" } },
+  ...[...catalog.values()]
+    .filter(({ isContainer }) => isContainer)
+    .map(({ id, title }) => ({ title, Icon: required(kindIcons.get(id), "the type's icon"), tool: { place: id } })),
+];

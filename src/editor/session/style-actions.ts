@@ -1,0 +1,92 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { setStyle } from "#src/core/design/commands/style-commands.ts";
+import { canvasItem } from "#src/core/design/queries.ts";
+import { type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
+import { type Style, type StyleKey, type StyleValue, styleValues } from "#src/core/design/style/style.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { type Action, requireEditable } from "./actions.ts";
+import type { Session, SessionState } from "./session.ts";
+
+/** Null is the default color, or the dash that follows the item's type. */
+export type StyleOption = StyleValue<StyleKey> | null;
+
+/** In display order. */
+export const styleTitles: ReadonlyMap<StyleKey, string> = new Map([
+  ["color", "Color"],
+  ["line", "Line shape"],
+  ["dash", "Dash"],
+  ["weight", "Thickness"],
+  ["heads", "Arrowheads"],
+  ["textSize", "Text size"],
+  ["align", "Text alignment"],
+]);
+
+export function styleOptionTitle(key: StyleKey, option: StyleOption): string {
+  if (option === null) return key === "color" ? "Default color" : "Automatic";
+  return option === "grey" ? "Gray" : capitalize(option);
+}
+
+export function selectedItems({ design, selectedNodes, selectedEdges }: SessionState): readonly StyledItem[] {
+  return [...selectedNodes, ...selectedEdges].flatMap((id) => canvasItem(design, id) ?? design.edges.get(id) ?? []);
+}
+
+function defaultStyleOf(item: StyledItem): Style {
+  const base: Style = { textSize: "small", align: "left", line: "elbow", weight: "thin", heads: "end" };
+  if ("shape" in item) return { ...base, align: "center", dash: "solid" };
+  return "ends" in item ? { ...base, line: "straight", dash: "dotted" } : base;
+}
+
+export interface StyleChoice {
+  readonly options: readonly StyleOption[];
+  /** Undefined if the items differ. */
+  readonly current: StyleOption | undefined;
+}
+
+/** Returns null if the property applies to none of the items. */
+export function styleChoiceOf(items: readonly StyledItem[], key: StyleKey): StyleChoice | null {
+  const styled = items.filter((item) => styleKeysOf(item, kindDirectory.isContainer).includes(key));
+  if (styled.length === 0) return null;
+  const [first, ...others] = new Set(
+    styled.map((item) => styleValueOf(item, key) ?? defaultStyleOf(item)[key] ?? null),
+  );
+  const hasNamedDefault = styled.every((item) => key in defaultStyleOf(item));
+  return {
+    options: hasNamedDefault ? styleValues[key] : [null, ...styleValues[key]],
+    current: others.length === 0 ? first : undefined,
+  };
+}
+
+function changeLabel(key: StyleKey, option: StyleOption): string {
+  const title = styleTitles.get(key);
+  const label = option === null ? `reset ${title}` : `set ${title} to ${styleOptionTitle(key, option)}`;
+  return capitalize(label.toLowerCase());
+}
+
+export function styleSelection(session: Session, key: StyleKey, option: StyleOption): void {
+  const { selectedNodes, selectedEdges } = session.store.getState();
+  const ids = [...selectedNodes, ...selectedEdges];
+  session.runOrNotify(changeLabel(key, option), setStyle, { ids, style: { [key]: option }, kinds: kindDirectory });
+}
+
+/** Returns one action for each value of each style property. Running an action that's on restores the default. */
+export function styleActions(session: Session): readonly Action[] {
+  function createAction(key: StyleKey, option: StyleOption): Action {
+    const choiceIn = (state: SessionState) => styleChoiceOf(selectedItems(state), key);
+    const isOn = (): boolean => choiceIn(session.store.getState())?.current === option;
+    const formerLabel = option === null ? "Remove highlight" : `Highlight in ${option}`;
+    return {
+      id: `${key === "color" ? "highlight" : key.toLowerCase()}-${option ?? "none"}`,
+      name: changeLabel(key, option),
+      group: "edit",
+      keywords: key === "color" ? ["style", "marker", formerLabel] : ["style"],
+      disabledReason: (state) => (choiceIn(state) ? requireEditable(state) : "Select an item that has this style."),
+      isOn,
+      run: () => styleSelection(session, key, isOn() ? null : option),
+    };
+  }
+  return [
+    ...[...styleTitles.keys()].flatMap((key) => styleValues[key].map((value) => createAction(key, value))),
+    createAction("color", null),
+    createAction("dash", null),
+  ];
+}
