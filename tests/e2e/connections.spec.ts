@@ -2,6 +2,7 @@ import type { Locator, Page } from "@playwright/test";
 import { boxOf, drag, openEmptyDesign, wheelZoomTo } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
 import { componentNode, runCommand } from "./support/editor.ts";
+import { dragBetween } from "./support/style.ts";
 import { expect, test } from "./support/test.ts";
 
 const connection = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
@@ -86,6 +87,29 @@ test("a connection can be reversed and rerouted", { tag: "@prove" }, async ({ pa
     await page.getByRole("menuitem", { name: "Reset route" }).click();
     await expect(segmentHandle).toHaveAttribute("aria-valuetext", "free");
   });
+});
+
+test("a connection's label and end can be moved by mouse and by keyboard", async ({ page }) => {
+  const edge = await drawPair(page);
+  const middle = await pointOn(edge);
+  await page.mouse.dblclick(middle.x, middle.y);
+  await page.keyboard.type("book");
+  await page.keyboard.press("Enter");
+  const labelX = async () => (await boxOf(page.locator("[data-label-of]"))).x;
+  const before = await labelX();
+  await dragBetween(page, middle, { x: middle.x - 50, y: middle.y + 30 });
+  await expect.poll(labelX).toBeCloseTo(before - 50, 0);
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect.poll(labelX).toBeCloseTo(before, 0);
+
+  const { x, y, width, height } = await boxOf(componentNode(page, "Service"));
+  const end = () => pointOn(edge, 1);
+  await dragBetween(page, await end(), { x: x + width / 2, y: y + height + 4 });
+  await expect.poll(async () => (await end()).y).toBeGreaterThan(y + height);
+  await dragBetween(page, await end(), { x: x + width / 2, y: y + height / 2 });
+  await expect.poll(async () => (await end()).x).toBeLessThan(x);
+  await runCommand(page, "pin line end");
+  await expect.poll(async () => (await end()).y).toBeLessThan(y);
 });
 
 test("a connection accepts a dropped component and stays visible at any zoom", { tag: "@prove" }, async ({ page }) => {

@@ -3,9 +3,9 @@ import { conditionLabels, formatBatch, formatCalls } from "#src/core/assumptions
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { arrowSize } from "#src/core/design/geometry/arrow-heads.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import { formatConditionOverrides } from "#src/core/metrics/text/format-condition.ts";
@@ -27,14 +27,6 @@ export interface EdgeAppearance {
   readonly label: string;
 }
 
-/** Stroke widths in canvas units. */
-export const edgeWidths: Readonly<Record<EdgeState, number>> = {
-  normal: arrowSize.line,
-  journey: 2.2,
-  over: 2.4,
-  down: arrowSize.line,
-};
-
 /** The drawing order from back to front, so that a trunk shows its most important connection. */
 export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
 
@@ -51,7 +43,7 @@ export function edgeAppearance(
   target: NodeHeadline | undefined,
 ): EdgeAppearance {
   return {
-    strokeStyle: strokeStyleOf(edge, report),
+    strokeStyle: touchesShape(design, edge) ? "solid" : strokeStyleOf(edge, report),
     state: edge.drawnOnly === true ? "normal" : stateOfEdgesInto(target),
     label:
       edge.drawnOnly === true

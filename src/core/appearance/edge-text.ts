@@ -4,7 +4,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { edgeUsesOf, isUnusedEdge, routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
+import { isUnusedEdge, routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { edgeLabelOf, withHitRatio } from "./edge-appearance.ts";
@@ -22,11 +22,8 @@ export interface EdgeTextOptions {
   /** See `disturbedHitRatio`. */
   readonly hitRatio: number | null;
   readonly isCut: boolean;
-  /**
-   * True if the highlighted journey writes over this connection. "On cache miss" describes only reads. "any" checks
-   * every journey, for an image whose reader can't highlight one.
-   */
-  readonly hasWrites?: boolean | "any";
+  /** True if the highlighted journey writes over this connection. "On cache miss" describes only reads. */
+  readonly hasWrites?: boolean;
 }
 
 /**
@@ -59,12 +56,6 @@ function dependsOnCacheForWrites(
   );
 }
 
-function carriesWrites(design: Design, edge: DesignEdge): boolean {
-  return edgeUsesOf(design, edge).some(
-    ({ journey, calls }) => journey.operation === "write" && journey.ratePerSecond !== 0 && calls.length > 0,
-  );
-}
-
 export function edgeTextOf(
   design: Design,
   edge: DesignEdge,
@@ -88,9 +79,7 @@ export function edgeTextOf(
         );
   const guess = formatGuessedTraffic(design, guesses).replaceAll("\n", " ");
   const isAlwaysCalled =
-    /on cache (miss|hit)/.test(guess + label) &&
-    (hasWrites === "any" ? carriesWrites(design, edge) : hasWrites) &&
-    !dependsOnCacheForWrites(design, routed);
+    /on cache (miss|hit)/.test(guess + label) && hasWrites && !dependsOnCacheForWrites(design, routed);
   const adjust = (text: string): string =>
     withHitRatio(isAlwaysCalled ? text.replace(/on cache (miss|hit)/, "on write or $1") : text, hitRatio);
   return { guess: adjust(guess), label: adjust(label) };

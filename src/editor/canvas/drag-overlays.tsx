@@ -1,16 +1,16 @@
-import { overlaps } from "#src/core/design/geometry/box.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import type { ReactNode } from "react";
+import { containsPoint, pointBox } from "#src/core/design/geometry/box.ts";
+import { lineRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import styles from "./canvas.module.css";
-import { useCanvas } from "./canvas-context.ts";
+import { useCanvas, useCanvasTools } from "./canvas-context.ts";
 import type { PendingConnection } from "./canvas-state.ts";
+import { cardAttachmentAt } from "./edges/attachments.ts";
+import { SideTargets } from "./edges/line-handles.tsx";
 import { CanvasPortal } from "./portals.tsx";
 
 export function DragOverlays() {
   const guides = useCanvas((state) => state.guides);
   const connection = useCanvas((state) => state.connection);
-  const from = useCanvas((state) => (state.connection === null ? undefined : state.boxes.get(state.connection.from)));
-  const over = useCanvas((state) => state.boxes.get(state.connection?.hoveredNodeId ?? ""));
   if (guides.length === 0 && connection === null) return null;
   return (
     <CanvasPortal>
@@ -22,29 +22,30 @@ export function DragOverlays() {
             d={axis === "x" ? `M${at} ${start - 12}V${to + 12}` : `M${start - 12} ${at}H${to + 12}`}
           />
         ))}
-        {connection === null || from === undefined ? null : (
-          <path className={styles["preview"]} d={previewPath(connection, from, over)} />
-        )}
+        {connection === null ? null : <ConnectionPreview {...connection} />}
       </svg>
     </CanvasPortal>
   );
 }
 
-/** Returns the SVG path of the pending connection, to the hovered node or else to the pointer. */
-function previewPath(
-  { edge, point, hoveredNodeId, from: node }: PendingConnection,
-  from: Box,
-  target: Box | undefined,
-): string {
+/** Shows the pending connection, to the hovered node or else to the pointer. A moved end also gets side targets. */
+function ConnectionPreview({ edge, point, hoveredNodeId, from: nodeId }: PendingConnection): ReactNode {
+  const state = useCanvasTools().canvas.getState();
+  const from = state.boxes.get(nodeId);
   // A route to a point inside the source would cover the card's text.
-  if (hoveredNodeId === node || overlaps(from, { ...point, width: 1, height: 1 })) return "";
-  const free = hoveredNodeId !== null && target !== undefined ? target : { ...point, width: 1, height: 1 };
-  const isReversed = edge?.end === "source";
-  const ends = isReversed ? { source: "free", target: "from" } : { source: "from", target: "free" };
-  const boxes = new Map([
-    ["from", from],
-    ["free", free],
-  ]);
-  const route = routeEdges(boxes, [{ id: "preview", ...ends }]).get("preview");
-  return route === undefined ? "" : roundedPath(route.points);
+  if (from === undefined || hoveredNodeId === nodeId || containsPoint(from, point)) return null;
+  const free = state.boxes.get(hoveredNodeId ?? "") ?? pointBox(point);
+  const target = edge && cardAttachmentAt(state, point);
+  const style = edge && {
+    ...state.groups.design.edges.get(edge.id),
+    route: undefined,
+    [`${edge.end}Side`]: target?.side,
+  };
+  const [start, end] = edge?.end === "source" ? [free, from] : [from, free];
+  return (
+    <>
+      <path className={styles["preview"]} d={roundedPath(lineRoute(start, end, style ?? {}).points)} />
+      {target ? <SideTargets {...target} /> : null}
+    </>
+  );
 }

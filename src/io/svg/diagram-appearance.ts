@@ -8,8 +8,14 @@ import {
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
 import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/core/appearance/card-numbers.ts";
-import { type EdgeState, indexReports, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
+import {
+  type EdgeAppearance,
+  type EdgeState,
+  indexReports,
+  stateOfEdgesInto,
+} from "#src/core/appearance/edge-appearance.ts";
+import { type EdgeLabel, edgeLabel } from "#src/core/appearance/edge-label.ts";
+import { enteringRate, groupAppearance, totalRate, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
 import { drawnStyleOf } from "#src/core/appearance/styled-edges.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
@@ -21,6 +27,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { findLogo, type Logos } from "../logos/find-logo.ts";
 import type { DrawnCard } from "./draw-tile.ts";
 
@@ -40,6 +47,11 @@ export interface AppearanceOptions {
   readonly logos?: Logos | undefined;
   /** The IDs of components that are down. */
   readonly downNodeIds?: ReadonlySet<string>;
+}
+
+export interface DrawnEdge extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
+  readonly edge: DesignEdge;
+  readonly label: EdgeLabel | null;
 }
 
 /** Decides what each card and connection shows, regardless of where it's drawn. */
@@ -95,10 +107,27 @@ export function diagramAppearance(
     journey,
     fullReport,
     rateOf,
-    edgeStyle: (edge: DesignEdge) => ({
-      strokeStyle: drawnStyleOf(design, catalog, edge.id),
-      state: worstEdgeState((groups.merged.get(edge.id) ?? [edge]).map(stateOf)),
-    }),
+    drawnEdge(edge: DesignEdge, minScale: number, hasLabel: boolean): DrawnEdge {
+      const merged = groups.merged.get(edge.id);
+      const rate = options.hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
+      const label = edgeLabel(design, edge, index.edges.get(edge.id), {
+        hasMetrics: !isSketch,
+        isQuiet: !options.hasAllNumbers,
+        hitRatio: null,
+        isCut: false,
+        hasWrites: journey?.isWrite === true && journey.path.edgeIds.has(edge.id),
+        merged,
+        isSketch,
+        rate: rate !== null && formatRate(rate),
+        minScale,
+      });
+      return {
+        edge,
+        strokeStyle: drawnStyleOf(design, catalog, edge.id),
+        state: worstEdgeState((merged ?? [edge]).map(stateOf)),
+        label: hasLabel ? label : null,
+      };
+    },
     /** `ids` has the card's own ID, and then those of the components that it hides. */
     rowsOf(
       card: CardAppearance,
@@ -111,7 +140,7 @@ export function diagramAppearance(
       if (shown === "own") return numberRows(card, level);
       if (shown === "none" || journey === null) return [];
       const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
-      return [fitRow(stepNumbers(fullReport, journey.path, ids, rateNoun), level)];
+      return [fitRow(stepNumbers(fullReport, journey.path, ids, rateNoun), level, card.width)];
     },
     drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {
       const group = kind.isContainer ? groupOf(node) : undefined;

@@ -2,15 +2,18 @@ import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
 import { riskIcons } from "#src/core/appearance/card-icons.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
+import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import { formatPercent } from "#src/core/util/format.ts";
+import type { DrawnEdge } from "./diagram-appearance.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBars } from "./draw-card-metrics.ts";
-import { drawEdge } from "./draw-edge.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
 import { num, svgRect } from "./svg-text.ts";
 
 /** The parts of a diagram that a legend explains. */
@@ -18,7 +21,7 @@ export interface LegendSubjects {
   readonly level: NodeDetailLevel;
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];
-  readonly edges: readonly Pick<EdgeAppearance, "strokeStyle" | "state">[];
+  readonly edges: readonly DrawnEdge[];
   /** Null if no journey is highlighted. */
   readonly journeyName: string | null;
 }
@@ -59,18 +62,30 @@ function usedKeys<Key extends string>(labels: Readonly<Record<Key, string>>, val
   return (Object.keys(labels) as Key[]).filter((key) => values.includes(key));
 }
 
+/** A pattern stands for a call mode only if the user hasn't given it to a connection of another mode. */
+function meaningfulStrokes(edges: readonly DrawnEdge[]): readonly string[] {
+  const borrowed = new Set<unknown>(edges.map(({ edge, strokeStyle }) => edge.dash !== strokeStyle && edge.dash));
+  // A shape's connection is solid, but it isn't a call.
+  const explained = edges.filter(({ edge, strokeStyle }) => !edge.drawnOnly || strokeStyle === "dotted");
+  return explained.map(({ edge, strokeStyle }) => edge.dash ?? strokeStyle).filter((pattern) => !borrowed.has(pattern));
+}
+
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
 export function legendEntries(
   { level, cards, containers, edges, journeyName }: LegendSubjects,
   palette: DiagramPalette,
   backdrop: DiagramPalette,
 ): readonly LegendEntry[] {
-  const line = (label: string, style: LegendSubjects["edges"][number]): LegendEntry => {
+  const line = (label: string, { strokeStyle, state }: Omit<EdgeAppearance, "label">): LegendEntry => {
     const points = [0, 34].map((x) => ({ x, y: symbolHeight / 2 }));
-    return { label, symbol: drawEdge(points, style, backdrop), width: 34 };
+    return {
+      label,
+      symbol: marksToSvg(lineMarks({ points }, lineAppearance({}, strokeStyle, state), backdrop)),
+      width: 34,
+    };
   };
   const categories = cards.map(({ card }) => card.category);
-  const strokeStyles = edges.map(({ strokeStyle }) => strokeStyle);
+  const strokeStyles = meaningfulStrokes(edges);
   const barStates = cards.flatMap(({ card }) => (card.shardBars ?? [card.bar]).map((bar) => bar?.state));
   const severities = [...cards, ...containers]
     .map(({ severity }) => severity)

@@ -1,5 +1,6 @@
 import type { Position } from "../document.ts";
 import { distanceBetween } from "./box.ts";
+import { directionOf, moveAlong } from "./polyline.ts";
 
 /** SVG paths for arrowheads. Each is one unit long and points right, with its tip at the origin. */
 export const headPaths = {
@@ -21,9 +22,9 @@ export function arrowScalesAt(unitsPerPixel: number): { readonly line: number; r
   return { line: Math.min(units, Math.sqrt(2 * units), 6), head: Math.min(Math.sqrt(units), 2.5) };
 }
 
-/** The arrowhead grows by the amount that the stroke exceeds the normal width. */
+/** The arrowhead grows by twice the amount that the stroke exceeds the normal width. */
 export function headLength(width: number, unitsPerPixel = 1): number {
-  return arrowSize.head * arrowScalesAt(unitsPerPixel).head + Math.max(0, width - arrowSize.line);
+  return arrowSize.head * arrowScalesAt(unitsPerPixel).head + 2 * (width - arrowSize.line);
 }
 
 /** The position of an arrowhead and its direction, in degrees clockwise from the positive x-axis. */
@@ -44,8 +45,5 @@ export function shortenEnd(points: readonly Position[], amount: number): readonl
   const to = points.at(-1);
   const from = points.at(-2);
   if (to === undefined || from === undefined) return points;
-  const length = distanceBetween(from, to);
-  if (length <= amount) return points;
-  const fraction = amount / length;
-  return [...points.slice(0, -1), { x: to.x - (to.x - from.x) * fraction, y: to.y - (to.y - from.y) * fraction }];
+  return distanceBetween(from, to) <= amount ? points : points.with(-1, moveAlong(to, directionOf(to, from), amount));
 }

@@ -1,39 +1,56 @@
+import { maxOf } from "#src/core/util/collections.ts";
 import { attachedItemId } from "../annotations.ts";
-import type { Annotation, Position } from "../document.ts";
-import type { Box, LineSegment } from "./box.ts";
-import { centerOf, pointBox, translate } from "./box.ts";
+import type { Annotation, DesignNode, Position } from "../document.ts";
+import { type Box, boxAround, expandBox, pointBox, translate } from "./box.ts";
+import { type EdgeRoute, lineRoute } from "./edge-routing.ts";
+import { labelFont, labelScaleAt, labelScaleOf } from "./label-shapes.ts";
+import { type Polyline, pointAt } from "./polyline.ts";
+import { textWidth } from "./text-width.ts";
+import { wrapText } from "./wrap-text.ts";
 
 /** Gap between an arrow tip and its target, in canvas units. */
-const tipGap = 6;
+const tipGap = 4;
+const maxLabelWidth = 220;
 
 /**
  * Computes an arrow annotation's line between the borders of its attached items. `origin` is the arrow's position.
  * Returns null if an attached item has no position.
  */
-export function arrowSegment(
-  { ends = [] }: Annotation,
+export function arrowRoute(
+  arrow: Annotation,
   origin: Position,
   boxOf: (id: string) => Box | undefined,
-): LineSegment | null {
-  const boxes = ends.map((end): Box | undefined => {
-    const attachedId = attachedItemId(end);
-    if (attachedId !== undefined) return boxOf(attachedId);
-    return "x" in end ? pointBox(translate(origin, end)) : undefined;
+  nodeOf: (id: string) => DesignNode | undefined,
+): EdgeRoute | null {
+  const { ends = [] } = arrow;
+  const [first, last] = ends.map((end): Box | undefined => {
+    if ("x" in end) return pointBox(translate(origin, end));
+    const box = boxOf(end.at);
+    return box && expandBox(box, tipGap);
   });
-  const [first, last] = boxes;
   if (first === undefined || last === undefined) return null;
-  const [from, to] = [centerOf(first), centerOf(last)];
-  return [borderPoint(first, from, to), borderPoint(last, to, from)];
+  const [source, target] = ends.map((end) => nodeOf(attachedItemId(end) ?? "")?.shape);
+  return lineRoute(first, last, { line: "straight", ...arrow }, { source, target });
 }
 
-/** Returns the point where a ray from the center of a box exits the box and its gap. */
-function borderPoint({ width, height }: Box, from: Position, to: Position): Position {
-  if (width === 0 && height === 0) return from;
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const fraction = Math.min(
-    dx === 0 ? Number.POSITIVE_INFINITY : (width / 2 + tipGap) / Math.abs(dx),
-    dy === 0 ? Number.POSITIVE_INFINITY : (height / 2 + tipGap) / Math.abs(dy),
-  );
-  // If the boxes overlap, there is no space for a line between them, so connect their centers.
-  return fraction >= 0.5 ? from : { x: from.x + dx * fraction, y: from.y + dy * fraction };
+interface ArrowLabel {
+  readonly box: Box;
+  readonly lines: readonly string[];
+  readonly fontSize: number;
+  readonly lineHeight: number;
+}
+
+export function arrowLabel(arrow: Annotation, points: Polyline, unitsPerPixel = 1): ArrowLabel | null {
+  const text = arrow.text?.trim();
+  if (!text) return null;
+  const lines = wrapText(text, labelFont, maxLabelWidth).flatMap((paragraph) => paragraph.lines);
+  const fontSize = labelFont.size * labelScaleOf(arrow, Math.min(3, labelScaleAt(unitsPerPixel)));
+  const lineHeight = 1.4 * fontSize;
+  const size = { width: maxOf(lines, (line) => textWidth(line, fontSize)) + 8, height: lines.length * lineHeight };
+  return { box: boxAround(pointAt(points, arrow.labelAt ?? 0.5), size), lines, fontSize, lineHeight };
+}
+
+/** Together, these boxes cover an arrow and its label. */
+export function arrowBoxes(arrow: Annotation, points: Polyline): Box[] {
+  return points.map(pointBox).concat(arrowLabel(arrow, points)?.box ?? []);
 }

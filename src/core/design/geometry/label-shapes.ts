@@ -1,17 +1,16 @@
 import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
+import type { Style } from "../style/style.ts";
+import type { Size } from "./box.ts";
+import type { LabelSize } from "./place-labels.ts";
 import { textWidth } from "./text-width.ts";
 import { breakPolicies, wrapParagraph } from "./wrap-text.ts";
 
 /** One way to wrap an edge label, with the resulting size. */
-export interface LabelShape {
+export interface LabelShape extends LabelSize {
   readonly lines: readonly string[];
-  readonly width: number;
-  readonly height: number;
   /** Scale factor relative to the base font size. */
   readonly scale: number;
-  readonly isAbbreviated?: boolean;
-  readonly isTruncated?: boolean;
 }
 
 /** The padding includes the chip's border. */
@@ -24,6 +23,12 @@ const narrowLineChars = 13;
 /** Returns the scale that keeps a label's text at least 11 px on screen. */
 export function labelScaleAt(unitsPerPixel: number): number {
   return Math.max(1, (unitsPerPixel * 11) / labelFont.size);
+}
+
+const textScales = { small: 1, medium: 4 / 3, large: 11 / 6 } as const;
+
+export function labelScaleOf({ textSize = "small" }: Style<"textSize">, minScale: number): number {
+  return Math.max(textScales[textSize], minScale);
 }
 
 /**
@@ -122,4 +127,9 @@ function shapeOf(lines: readonly string[], scale: number): LabelShape {
     scale,
     isTruncated: lines.at(-1)?.endsWith("…") === true,
   };
+}
+
+/** Returns the size of the disc that shows a step's number. */
+export function stepSize(label: string, scale: number): Size {
+  return { width: scale * Math.max(22, textWidth(label, labelFont.size, 600) + 9), height: scale * 22 };
 }

@@ -1,14 +1,26 @@
-import { ascending, sumBy } from "#src/core/util/collections.ts";
+import { ascending, minBy, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
-import type { Box } from "./box.ts";
-import { boxAround, boxBetween, expandBox, manhattanDistance, segmentsAlong } from "./box.ts";
+import type { Box, Size } from "./box.ts";
+import {
+  boxAround,
+  boxBetween,
+  distanceBetween,
+  expandBox,
+  midpointOf,
+  overlapsCentered,
+  segmentsAlong,
+  zeroPoint,
+} from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
 import type { EdgeRoute } from "./edge-routing.ts";
+import { directionOf, lengthOf, moveAlong, type Tangent, tangentAt } from "./polyline.ts";
 
-export interface LabelSize {
-  readonly width: number;
-  readonly height: number;
+export interface LabelSize extends Size {
+  /** The position that the user chose, as a fraction of the edge. */
+  readonly at?: number | undefined;
+  /** A step's disc, which goes on the edge with the text beside it. */
+  readonly disc?: Size;
   readonly isAbbreviated?: boolean;
   readonly isTruncated?: boolean;
 }
@@ -17,7 +29,7 @@ export interface LabelSize {
 export interface LabelPlacement<Shape extends LabelSize = LabelSize> {
   readonly center: Position;
   readonly shape: Shape;
-  /** The point on the edge that a leader line starts from, if the label is too far away to do without one. */
+  /** The point on the edge that has the disc, or that the leader line of a distant label starts from. */
   readonly anchor?: Position | undefined;
 }
 
@@ -57,12 +69,15 @@ const distantStops = [
   [0.7, -1],
 ] as const;
 
+type LabeledRoute = Pick<EdgeRoute, "points" | "branch" | "sharedEnd" | "chord">;
+
 interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
   readonly cost: number;
 }
 
 /**
- * Places edge labels greedily, in the order of `labels`. Each label lists its ways to wrap, best first.
+ * Places edge labels greedily, in the order of `labels`, but those that the user placed first.
+ * Each label lists its ways to wrap, best first.
  *
  * A label belongs on its edge's own branch, never on a trunk.
  *
@@ -71,7 +86,7 @@ interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
  * or omits the label, for zoomed-out views. Runs in O(labels × nearby items) time.
  */
 export function placeLabels<Shape extends LabelSize>(
-  routes: ReadonlyMap<string, Pick<EdgeRoute, "points" | "branch" | "sharedEnd">>,
+  routes: ReadonlyMap<string, LabeledRoute>,
   labels: ReadonlyMap<string, readonly Shape[]>,
   obstacles: Iterable<Box>,
   ifNoSpace: "cover" | "leave-out" = "cover",
@@ -80,18 +95,21 @@ export function placeLabels<Shape extends LabelSize>(
   // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
   const segmentCounter = createBoxCounter([...routes.values()].flatMap(({ points }) => segmentBoxes(points)));
   const placements = new Map<string, LabelPlacement<Shape>>();
-  for (const [id, shapes] of labels) {
-    const points = routes.get(id)?.branch ?? [];
-    const segments = segmentsOf(points, routes.get(id)?.sharedEnd);
-    const ownSegments = segmentBoxes(points);
+  for (const [id, shapes] of [...labels].sort(ascending(([, [first]]) => Number(first?.at === undefined)))) {
+    const route = routes.get(id);
+    if (route === undefined) continue;
+    const { at, disc } = shapes[0] ?? {};
+    const segments = segmentsOf(route, at);
+    const ownSegments = segmentBoxes(route.branch);
+    // The text beside a disc has no background, so it avoids its own edge too.
     const countOtherEdges = (area: Area) =>
-      segmentCounter.within(area) - ownSegments.filter((box) => intersectsArea(box, area)).length;
+      segmentCounter.within(area) - (disc ? 0 : ownSegments.filter((box) => intersectsArea(box, area)).length);
     const findBestFree = (candidates: readonly Candidate<Shape>[], toBeat: Candidate<Shape> | null = null) => {
       let best = toBeat;
       for (const candidate of candidates) {
         if (best !== null && candidate.cost >= best.cost) continue;
         const area = areaOf(boxAround(candidate.center, candidate.shape));
-        if (!occupied.isFree(area)) continue;
+        if (!labelBoxes(candidate).every((box) => occupied.isFree(areaOf(box)))) continue;
         const covered = countOtherEdges(area);
         if (covered > 0 && ifNoSpace === "leave-out") continue;
         const cost = candidate.cost + edgeOverlapPenalty * covered;
@@ -100,20 +118,25 @@ export function placeLabels<Shape extends LabelSize>(
       return best;
     };
     let best = findBestFree(candidatesOnEdge(segments, shapes));
-    const isOnEdge = best !== null && best.cost < edgeOverlapPenalty;
+    const isFixed = at !== undefined && disc === undefined;
+    const isOnEdge = isFixed || (best !== null && best.cost < edgeOverlapPenalty);
     for (let distance = 0; !isOnEdge && distance <= maxDistances[ifNoSpace]; distance += searchStep) {
       const minCost = sidePenalty.base + sidePenalty.perUnit * distance;
       // Among many edges, a label covers some wherever it goes.
       if (best !== null && minCost >= Math.min(best.cost, 1.5 * edgeOverlapPenalty)) break;
       best = findBestFree(candidatesNextToEdge(segments, shapes, distance), best);
     }
-    if (ifNoSpace === "cover")
-      best ??= findSmallestOverlap(segments, shapes, (box) => occupied.findIntersecting(areaOf(box)));
+    if (ifNoSpace === "cover" || isFixed) best ??= findSmallestOverlap(segments, shapes, occupied);
     if (best === null) continue;
     placements.set(id, { center: best.center, shape: best.shape, anchor: best.anchor });
-    occupied.add(boxAround(best.center, best.shape));
+    for (const box of labelBoxes(best)) occupied.add(box);
   }
   return placements;
+}
+
+/** Returns the boxes of a label's text and its disc, if any. */
+export function labelBoxes({ center, shape, anchor = center }: LabelPlacement): Box[] {
+  return [boxAround(center, shape), ...(shape.disc ? [boxAround(anchor, shape.disc)] : [])];
 }
 
 function shapeCost({ isAbbreviated = false, isTruncated = false }: LabelSize, index: number): number {
@@ -123,26 +146,35 @@ function shapeCost({ isAbbreviated = false, isTruncated = false }: LabelSize, in
 }
 
 interface Segment {
-  readonly from: Position;
-  readonly to: Position;
-  readonly isHorizontal: boolean;
+  readonly locate: (distance: number) => Tangent;
   /** Segment length, excluding the arrowhead. */
   readonly length: number;
   readonly penalty: number;
 }
 
-function segmentsOf(points: readonly Position[], sharedEnd: EdgeRoute["sharedEnd"]): readonly Segment[] {
-  return segmentsAlong(points).map(([from, to], index) => {
+/** A label's chosen position is a segment without length, and a whole curve is one segment. */
+function segmentsOf(
+  { points: whole, branch: points, sharedEnd, chord }: LabeledRoute,
+  at?: number,
+): readonly Segment[] {
+  if (at !== undefined) return [{ locate: () => tangentAt(whole, at), length: 0, penalty: 0 }];
+  if (chord !== undefined) {
+    const length = lengthOf(points);
+    return [{ locate: (distance) => tangentAt(points, distance / (length || 1)), length, penalty: 0 }];
+  }
+  return segmentsAlong(points).map(([from, to], index): Segment => {
     const isLast = index === points.length - 2;
     const head = isLast && sharedEnd !== "target" ? headLength : 0;
-    const length = Math.max(0, manhattanDistance(from, to) - head);
+    const length = Math.max(0, distanceBetween(from, to) - head);
     const touchesTrunk = sharedEnd === "source" ? index === 0 : sharedEnd === "target" && isLast;
-    return { from, to, isHorizontal: from.y === to.y, length, penalty: touchesTrunk ? trunkPenalty : 0 };
+    const direction = directionOf(from, to);
+    const locate = (distance: number): Tangent => ({ point: moveAlong(from, direction, distance), direction });
+    return { locate, length, penalty: touchesTrunk ? trunkPenalty : 0 };
   });
 }
 
-function pointAlong({ from, to }: Segment, along: number): Position {
-  return { x: from.x + Math.sign(to.x - from.x) * along, y: from.y + Math.sign(to.y - from.y) * along };
+function extentAlong({ x, y }: Position, { width, height }: Size): number {
+  return Math.abs(x) * width + Math.abs(y) * height;
 }
 
 function candidatesOnEdge<Shape extends LabelSize>(
@@ -151,17 +183,18 @@ function candidatesOnEdge<Shape extends LabelSize>(
 ): readonly Candidate<Shape>[] {
   const found: Candidate<Shape>[] = [];
   for (const segment of segments) {
-    const { isHorizontal, length } = segment;
+    const { locate, length } = segment;
+    const { direction } = locate(length / 2);
     for (const [index, shape] of shapes.entries()) {
-      const needed = isHorizontal ? shape.width : shape.height;
-      if (length < needed + 2 * bendMargin) continue;
+      const needed = extentAlong(direction, shape);
+      if (shape.disc !== undefined || length < needed + 2 * bendMargin) continue;
       const first = needed / 2 + bendMargin;
       for (const along of [...fractions.map((fraction) => fraction * length), first, length - first]) {
         if (along < first || along > length - first) continue;
         // Prefer segments with more spare length, and positions near their center.
         const fit = 300 / (length - needed) + 20 * Math.abs(along / length - 0.5);
         const cost = fit + segment.penalty + shapeCost(shape, index);
-        found.push({ center: pointAlong(segment, along), shape, cost });
+        found.push({ center: locate(along).point, shape, cost });
       }
     }
   }
@@ -179,24 +212,21 @@ function candidatesNextToEdge<Shape extends LabelSize>(
 ): readonly Candidate<Shape>[] {
   const found: Candidate<Shape>[] = [];
   const stops = distance === 0 ? fractions.map((fraction) => [fraction, 0] as const) : distantStops;
-  for (const segment of segments) {
-    const { isHorizontal, length } = segment;
+  for (const { locate, length, penalty } of segments) {
     for (const [index, shape] of shapes.entries()) {
-      const away = (isHorizontal ? shape.height : shape.width) / 2 + sideGap + distance;
-      const baseCost = sidePenalty.base + sidePenalty.perUnit * distance + shapeCost(shape, index);
+      const { disc } = shape;
+      // A disc is on the edge, so it prefers a long segment.
+      const fit = disc ? penalty + 1500 / Math.max(length, 15) - sidePenalty.base : 0;
+      const baseCost = sidePenalty.base + sidePenalty.perUnit * distance + shapeCost(shape, index) + fit;
       for (const [fraction, hang] of stops) {
-        if (hang !== 0 && !isHorizontal) continue;
-        const point = pointAlong(segment, fraction * length);
-        const x = point.x + hang * (shape.width / 2 - bendMargin);
+        const { point, direction } = locate(fraction * length);
+        if (hang !== 0 && direction.y !== 0) continue;
+        const normal = moveAlong(zeroPoint, { x: direction.y, y: -direction.x }, direction.y > direction.x ? 1 : -1);
+        const away = (extentAlong(normal, shape) + (disc ? extentAlong(normal, disc) : 0)) / 2 + sideGap + distance;
+        const start = { x: point.x + hang * (shape.width / 2 - bendMargin), y: point.y };
         const cost = baseCost + 20 * Math.abs(fraction - 0.5) + Math.abs(hang);
-        const anchor = distance === 0 ? undefined : point;
-        for (const by of [-away, away])
-          found.push({
-            center: isHorizontal ? { x, y: point.y + by } : { x: x + by, y: point.y },
-            shape,
-            cost,
-            anchor,
-          });
+        const anchor = distance > 0 || disc ? point : undefined;
+        for (const by of [-away, away]) found.push({ center: moveAlong(start, normal, by), shape, cost, anchor });
       }
     }
   }
@@ -206,6 +236,8 @@ function candidatesNextToEdge<Shape extends LabelSize>(
 /** Returns the ends of a label's leader line, which is perpendicular to the edge. Null if the label needs none. */
 export function leaderLineOf({ anchor, center, shape }: LabelPlacement): readonly [Position, Position] | null {
   if (anchor === undefined) return null;
+  // Text that's near its disc clearly belongs to it.
+  if (shape.disc && overlapsCentered(boxAround(anchor, shape.disc), center, shape, 20)) return null;
   return [anchor, Math.abs(anchor.x - center.x) < shape.width / 2 ? { x: anchor.x, y: center.y } : center];
 }
 
@@ -213,20 +245,16 @@ export function leaderLineOf({ anchor, center, shape }: LabelPlacement): readonl
 function findSmallestOverlap<Shape extends LabelSize>(
   segments: readonly Segment[],
   shapes: readonly Shape[],
-  covered: (box: Box) => readonly Box[],
+  occupied: BoxIndex,
 ): Candidate<Shape> | null {
-  let best: Candidate<Shape> | null = null;
-  for (const segment of segments) {
-    for (const fraction of fractions) {
-      const center = pointAlong(segment, fraction * segment.length);
-      for (const shape of shapes) {
-        const box = boxAround(center, shape);
-        const cost = sumBy(covered(box), (other) => overlapArea(box, other));
-        if (best === null || cost < best.cost) best = { center, shape, cost };
-      }
-    }
-  }
-  return best;
+  const centers = segments.flatMap(({ locate, length }) =>
+    fractions.map((fraction) => locate(fraction * length).point),
+  );
+  const candidates = shapes[0]?.disc
+    ? candidatesNextToEdge(segments, shapes, 0)
+    : centers.flatMap((center) => shapes.map((shape) => ({ center, shape, cost: 0 })));
+  const overlapOf = (box: Box) => sumBy(occupied.findIntersecting(areaOf(box)), (other) => overlapArea(box, other));
+  return minBy(candidates, (candidate) => sumBy(labelBoxes(candidate), overlapOf)) ?? null;
 }
 
 function overlapArea(one: Box, other: Box): number {
@@ -235,8 +263,13 @@ function overlapArea(one: Box, other: Box): number {
   return Math.max(0, width) * Math.max(0, height);
 }
 
-function segmentBoxes(points: readonly Position[]): readonly Box[] {
-  return segmentsAlong(points).map(([from, to]) => expandBox(boxBetween(from, to), strokeWidth / 2));
+function segmentBoxes(points: readonly Position[], depth = 0): readonly Box[] {
+  return segmentsAlong(points).flatMap(([from, to]) => {
+    const box = boxBetween(from, to);
+    // One box around a long diagonal would be mostly empty.
+    const isDiagonal = Math.min(box.width, box.height) > 12 && depth < 6;
+    return isDiagonal ? segmentBoxes([from, midpointOf(from, to), to], depth + 1) : expandBox(box, strokeWidth / 2);
+  });
 }
 
 function areaOf(box: Box): Area {

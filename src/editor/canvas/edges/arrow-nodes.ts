@@ -1,16 +1,22 @@
-import type { Annotation, Position } from "#src/core/design/document.ts";
-import type { Box, LineSegment } from "#src/core/design/geometry/box.ts";
-import { offsetBetween, pointBox, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
-import { arrowSegment } from "#src/core/design/geometry/free-arrow.ts";
+import type { Annotation, DesignNode, Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
+import { arrowBoxes, arrowRoute } from "#src/core/design/geometry/free-arrow.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { anchorIdOf } from "#src/core/design/queries.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
 
-/** Returns an annotation arrow's segment in absolute canvas units, or null if an item it's attached to is missing. */
-export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<string, Box>): LineSegment | null {
+/** Returns an annotation arrow's line in absolute canvas units, or null if an item it's attached to is missing. */
+export function resolveArrowRoute(
+  record: Annotation,
+  boxes: ReadonlyMap<string, Box>,
+  nodeOf: (id: string) => DesignNode | undefined,
+): EdgeRoute | null {
   const origin = translate(record.position ?? zeroPoint, boxes.get(anchorIdOf(record) ?? "") ?? zeroPoint);
-  return arrowSegment(record, origin, (id) => boxes.get(id));
+  return arrowRoute(record, origin, (id) => boxes.get(id), nodeOf);
 }
 
 /**
@@ -20,12 +26,14 @@ export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<strin
 export function withArrowBoxes(nodes: readonly FlowNode[], previous: ReadonlyMap<string, FlowNode>): FlowNode[] {
   if (!nodes.some(isArrow)) return [...nodes];
   const boxes = boxesOf(nodes.filter((node) => !isArrow(node)));
+  const records = indexById(nodes.flatMap(({ data: { record } }) => ("shape" in record ? record : [])));
   return nodes.flatMap((node): FlowNode[] => {
     if (!isArrow(node)) return [node];
-    const segment = resolveArrowSegment(node.data.record as Annotation, boxes);
-    if (segment === null) return [];
+    const arrow = node.data.record as Annotation;
+    const route = resolveArrowRoute(arrow, boxes, (id) => records.get(id));
+    if (route === null) return [];
 
-    const { x, y, width, height } = boundingBoxOf(segment.map(pointBox));
+    const { x, y, width, height } = boundingBoxOf(arrowBoxes(arrow, route.points));
     const position = offsetBetween(boxes.get(node.parentId ?? "") ?? zeroPoint, { x, y });
     const size = { width: Math.max(1, width), height: Math.max(1, height) };
     const before = previous.get(node.id);

@@ -1,6 +1,6 @@
-import { memo, useMemo } from "react";
+import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { edgeWidths } from "#src/core/appearance/edge-appearance.ts";
+import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -11,7 +11,7 @@ import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import { isEdgeOffSlide, isUnchangedEdge } from "./canvas-edge-appearance.ts";
 import styles from "./edge.module.css";
 import { type BundleStyle, type EdgeBundle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
-import { lineClassName, stateProps } from "./edge-line.tsx";
+import { lineClassName, lineProps } from "./edge-line.tsx";
 import { useEdgeStateLookup } from "./use-edge-state-lookup.ts";
 
 /** Renders many edges as a few SVG paths when zoomed out. Screen readers get the edges from the canvas outline. */
@@ -23,9 +23,10 @@ export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edg
   const edgeStyles = new Map<string, BundleStyle>();
   for (const { id, source, target, data, selected = false } of edges) {
     if (data === undefined) continue;
+    const line = lineAppearance(data.record, canvas.getState().routes.get(id)?.style ?? "solid", stateOf(data.record));
     edgeStyles.set(id, {
-      strokeStyle: canvas.getState().routes.get(id)?.style ?? "solid",
-      state: stateOf(data.record),
+      // A bundle has no glow, so its line takes the state's color.
+      line: line.state === "normal" ? line : { ...line, ink: line.stateInk },
       isDimmed: isUnchangedEdge(comparison, id, target) || isEdgeOffSlide(slide, source, target),
       isSelected: selected,
     });
@@ -47,10 +48,9 @@ function BundleShape({ edgeStyle, ids }: Omit<EdgeBundle, "key">) {
   );
   const unitsPerPixel = useUnitsPerPixel();
   const lines = useMemo(() => linesPath(routes), [routes]);
-  const heads = useMemo(
-    () => headsPath(routes, edgeWidths[edgeStyle.state], unitsPerPixel),
-    [routes, edgeStyle.state, unitsPerPixel],
-  );
+  // The bundle's key covers every field of the line, so its first value stays valid.
+  const [line] = useState(edgeStyle.line);
+  const heads = useMemo(() => headsPath(routes, line, unitsPerPixel), [routes, line, unitsPerPixel]);
   return (
     <g
       className={classNames(
@@ -58,14 +58,12 @@ function BundleShape({ edgeStyle, ids }: Omit<EdgeBundle, "key">) {
         edgeStyle.isDimmed && styles["dimmed"],
         edgeStyle.isSelected && styles["selected"],
       )}
-      {...stateProps(edgeStyle.state)}
+      {...lineProps(line)}
     >
       {edgeStyle.isSelected ? <path className={styles["halo"]} d={lines} /> : null}
-      <path className={lineClassName(edgeStyle)} d={lines} />
-      {edgeStyle.strokeStyle === "double" && edgeStyle.state !== "down" ? (
-        <path className={styles["core"]} d={lines} />
-      ) : null}
-      <path className={styles[edgeStyle.strokeStyle === "dotted" ? "line" : "filledHead"]} d={heads} />
+      <path className={lineClassName(line)} d={lines} />
+      {line.isDouble ? <path className={styles["core"]} d={lines} /> : null}
+      <path className={styles[line.headShape === "open" ? "line" : "filledHead"]} d={heads} />
     </g>
   );
 }

@@ -2,10 +2,15 @@ import type { EdgeProps } from "@xyflow/react";
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { disturbedHitRatio, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
+import { labelAnchor, stepOfEdges } from "#src/core/appearance/edge-label.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
+import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import type { EdgeEnd } from "#src/core/design/geometry/edge-ports.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
+import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
 import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -37,13 +42,14 @@ import {
 import { startConnection } from "./connect-gesture.ts";
 import styles from "./edge.module.css";
 import { EdgeLabelEditor } from "./edge-label-editor.tsx";
-import { EdgeLabels } from "./edge-labels.tsx";
-import { EdgeLine, stateProps } from "./edge-line.tsx";
+import { EdgeLabels, StepDisc, shownLabel } from "./edge-labels.tsx";
+import { EdgeLine, lineProps } from "./edge-line.tsx";
+import { BendHandle, Handle, LabelHandle } from "./line-handles.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
 import { cardDecorationsSlice } from "./sync-card-decorations.ts";
 import { isBundled } from "./use-edge-bundling.ts";
 
-/** Renders a connection. The line style shows the call mode, and the color shows the journey or a failing target. */
+/** Renders a connection. By default, its dashes show the call mode, and its color the journey or a failing target. */
 export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected }: EdgeProps<FlowEdge>) {
   const route = useCanvas((state) => state.routes.get(id));
   if (route === undefined || data === undefined) return null;
@@ -71,6 +77,7 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
     sourceName: nameOf(design, source),
     targetName: nameOf(design, target),
     targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
+    step: stepOfEdges(design, [edge]),
     // The label depends on these.
     journeys: journeyKeyOf(design),
     isUnused: isUnusedEdge(design, edge, edgeReport(headline, id)),
@@ -113,7 +120,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
     [route, canvas, target, decorations, isFar],
   );
 
-  const { hasMetrics } = facts;
+  const { hasMetrics, step } = facts;
   const isDimmed = isUnchanged || isOffSlide;
   const targetState = blastState ?? liveState ?? facts.targetState;
   const state = displayedEdgeState(record, targetState, isOnJourney === true || isOutlined);
@@ -125,11 +132,19 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
     hasWrites,
   });
   const text = joinNonEmpty([label, guess && `guessed: ${guess}`], ", ");
+  const line = useMemo(() => lineAppearance(record, route.style, state), [record, route.style, state]);
+  const isToggle = isOnJourney !== undefined && !selected && !facts.isReadOnly;
+  const hasHandles = !isFar && !isToggle && !facts.isReadOnly && (selected || text + step !== "");
   const hasHalo = !isFar || selected;
   const path = hasHalo ? roundedPath(points) : "";
   return (
     <>
-      <EdgeDescription record={record} text={text} hasMetrics={hasMetrics} isOnJourney={isOnJourney === true} />
+      <EdgeDescription
+        record={record}
+        text={joinNonEmpty([text, step && `step ${step}`], ", ")}
+        hasMetrics={hasMetrics}
+        isOnJourney={isOnJourney === true}
+      />
       <g
         className={classNames(
           styles["edge"],
@@ -138,7 +153,9 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           isInsertTarget && styles["dropTarget"],
           isDimmed && styles["dimmed"],
         )}
-        {...stateProps(state)}
+        {...lineProps(line)}
+        onPointerEnter={() => setIsHovered(true)}
+        onPointerLeave={() => setIsHovered(false)}
       >
         {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
         <EdgeLine
@@ -146,34 +163,27 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           route={route}
           isSelected={selected}
           isDimmed={isDimmed}
-          state={state}
+          line={line}
           isLive={liveState !== null}
         />
-        {isFar ? null : isOnJourney !== undefined && !selected && !facts.isReadOnly ? (
+        {isFar ? null : isToggle ? (
           <JourneyHitArea edgeId={id} path={path} className={styles["hit"]} />
         ) : (
-          <path
-            className={styles["hit"]}
-            d={path}
-            onPointerEnter={() => setIsHovered(true)}
-            onPointerLeave={() => setIsHovered(false)}
-          />
+          <path className={styles["hit"]} d={path} />
         )}
-        {selected && !isFar && !facts.isReadOnly ? (
-          <>
-            <SegmentHandles edge={record} points={route.points} />
-            <EndHandles id={id} source={source} target={target} points={route.points} />
-          </>
-        ) : null}
+        {hasHandles ? <EdgeHandles record={record} route={route} selected={selected} /> : null}
       </g>
+      {step === "" ? null : (
+        <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected} />
+      )}
       {isEditing ? (
         <EdgeLabelEditor edge={record} position={canvas.getState().labels.get(id)?.center ?? route.label} />
       ) : isFar ? null : (
         <EdgeLabels
-          id={id}
+          edge={record}
           text={text}
-          midpoint={route.label}
-          isExpanded={selected || isCut || (isHovered && (isOnJourney === undefined || facts.isReadOnly))}
+          route={route}
+          isExpanded={selected || isCut || (isHovered && !isToggle)}
           edges={hasMetrics && !isCut ? [record] : []}
           isAlert={state === "over" || isCut}
           isDimmed={isDimmed}
@@ -203,34 +213,35 @@ function EdgeDescription({ record, text, hasMetrics, isOnJourney }: EdgeDescript
   );
 }
 
-interface EndHandlesProps {
-  readonly id: string;
-  readonly source: string;
-  readonly target: string;
-  readonly points: readonly Position[];
-}
-
-/** Handles for dragging either end of the selected edge to another node. */
-function EndHandles({ id, source, target, points }: EndHandlesProps) {
+/** Handles for the label and, if the edge is selected, for its middle and ends. */
+function EdgeHandles({ record, route, selected }: EdgeBodyProps) {
   const tools = useCanvasTools();
-  const ends = [
-    { end: "source", from: target, at: points[0] },
-    { end: "target", from: source, at: points.at(-1) },
-  ] as const;
-  return ends.map(({ end, from, at: position }) =>
-    position === undefined ? null : (
-      <circle
-        key={end}
-        className={`nopan ${styles["end"]}`}
-        cx={position.x}
-        cy={position.y}
-        r={6}
-        onPointerDown={(event) => {
-          if (event.button !== 0) return;
-          event.stopPropagation();
-          startConnection(tools, { from, edge: { id, end } }, event);
-        }}
-      />
-    ),
+  const { id, source, target } = record;
+  const placement = useCanvas((state) => shownLabel(state, id));
+  const props = { line: record, route, labelBoxes: placement ? labelBoxes(placement) : [] };
+  const MiddleHandles = route.chord ? BendHandle : SegmentHandles;
+  const endHandle = (end: EdgeEnd, from: string, fraction: number) => (
+    <Handle
+      name={end}
+      at={pointAt(route.points, fraction)}
+      isPinned={`${end}Side` in record}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.stopPropagation();
+        startConnection(tools, { from, edge: { id, end } }, event);
+      }}
+    />
+  );
+  return (
+    <>
+      {placement ? <LabelHandle {...props} anchor={labelAnchor(record, route, placement)} /> : null}
+      {selected ? (
+        <>
+          <MiddleHandles {...props} />
+          {endHandle("source", target, 0)}
+          {endHandle("target", source, 1)}
+        </>
+      ) : null}
+    </>
   );
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import { type BundleStyle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 
 const route = (...coordinates: (readonly [number, number])[]) => ({
@@ -10,14 +11,15 @@ const route = (...coordinates: (readonly [number, number])[]) => ({
 });
 const right = route([0, 0], [200, 0]);
 const down = route([0, 50], [100, 50], [100, 300]);
-const plain: BundleStyle = { strokeStyle: "solid", state: "normal", isDimmed: false, isSelected: false };
+const plain: BundleStyle = { line: lineAppearance({}, "solid", "normal"), isDimmed: false, isSelected: false };
 
 test("groupIntoBundles merges nearby edges with the same style", () => {
   const styles = Object.entries<BundleStyle>({
     plain,
     same: { ...plain },
-    over: { ...plain, state: "over" },
-    dashed: { ...plain, strokeStyle: "dashed" },
+    over: { ...plain, line: lineAppearance({}, "solid", "over") },
+    dashed: { ...plain, line: lineAppearance({}, "dashed", "normal") },
+    red: { ...plain, line: lineAppearance({ color: "red" }, "solid", "normal") },
     aside: { ...plain, isDimmed: true },
     selected: { ...plain, isSelected: true },
     away: plain,
@@ -27,6 +29,7 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
     "aside",
     "plain,same",
     "dashed",
+    "red",
     "selected",
     "away",
     "over",
@@ -35,5 +38,5 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
 
 test("linesPath follows each route, and headsPath adds an arrowhead in proportion to the cards", () => {
   expect(linesPath([right, down])).toBe("M0 0L200 0M0 50L100 50L100 300");
-  expect(headsPath([right, down], 1.25, 10)).toBe("M180 10L200 0L180 -10M90 280L100 300L110 280");
+  expect(headsPath([right, down], plain.line, 10)).toBe("M180 10L200 0L180 -10M90 280L100 300L110 280");
 });

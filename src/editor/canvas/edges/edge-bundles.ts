@@ -1,5 +1,6 @@
-import { type EdgeAppearance, edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { headLength, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
+import { type LineAppearance, tipsOf } from "#src/core/appearance/line-appearance.ts";
+import { headLength } from "#src/core/design/geometry/arrow-heads.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
@@ -7,7 +8,8 @@ import { ascending, getOrCreate } from "#src/core/util/collections.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */
-export interface BundleStyle extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
+export interface BundleStyle {
+  readonly line: LineAppearance;
   readonly isDimmed: boolean;
   readonly isSelected: boolean;
 }
@@ -35,15 +37,14 @@ export function groupIntoBundles(
     const key = [
       Math.floor(x / cellSize),
       Math.floor(y / cellSize),
-      edgeStyle.strokeStyle,
-      edgeStyle.state,
+      Object.values(edgeStyle.line),
       edgeStyle.isDimmed,
       edgeStyle.isSelected,
     ].join();
     getOrCreate(bundles, key, () => ({ key, edgeStyle, ids: [] })).ids.push(id);
   }
   return [...bundles.values()].sort(
-    ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : edgeLayers[edgeStyle.state])),
+    ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : edgeLayers[edgeStyle.line.state])),
   );
 }
 
@@ -61,11 +62,10 @@ export function linesPath(routes: readonly EdgeRoute[]): string {
 }
 
 /** Returns one SVG path that draws all the edges' arrowheads. It can be filled or left open. */
-export function headsPath(routes: readonly EdgeRoute[], width: number, unitsPerPixel: number): string {
-  const length = Math.ceil(headLength(width, unitsPerPixel));
-  const heads = routes.map(({ points }) => {
-    const tip = tipOf(points);
-    if (tip === null) return "";
+export function headsPath(routes: readonly EdgeRoute[], line: LineAppearance, unitsPerPixel: number): string {
+  const length = Math.ceil(headLength(line.width, unitsPerPixel));
+  const tips = routes.flatMap(({ points }) => tipsOf(points, line));
+  const heads = tips.map((tip) => {
     const radians = (tip.degrees * Math.PI) / 180;
     const [dx, dy] = [length * Math.cos(radians), length * Math.sin(radians)];
     const corner = (side: number) => formatPoint(tip.x - dx - side * dy, tip.y - dy + side * dx);

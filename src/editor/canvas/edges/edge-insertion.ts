@@ -3,10 +3,12 @@ import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { centerOf, overlapsCentered, segmentsAlong } from "#src/core/design/geometry/box.ts";
+import { centerOf, distanceBetween, overlapsCentered, segmentsAlong } from "#src/core/design/geometry/box.ts";
+import { fractionNear, pointAt } from "#src/core/design/geometry/polyline.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { Routes } from "./edge-routes.ts";
 
@@ -23,7 +25,9 @@ export function findEdgeAt(routes: Routes, { x, y }: Position): string | null {
     for (const [from, to] of segmentsAlong(points)) {
       const dx = Math.max(Math.min(from.x, to.x) - x, 0, x - Math.max(from.x, to.x));
       const dy = Math.max(Math.min(from.y, to.y) - y, 0, y - Math.max(from.y, to.y));
-      const distance = Math.hypot(dx, dy);
+      // The distance to the segment's box is a cheap lower bound.
+      if (Math.hypot(dx, dy) > maxInsertDistance) continue;
+      const distance = distanceBetween({ x, y }, pointAt([from, to], fractionNear([from, to], { x, y })));
       if (distance <= maxInsertDistance && (nearest === null || distance < nearest.distance))
         nearest = { id, distance };
     }
@@ -36,7 +40,7 @@ export function findEdgeAt(routes: Routes, { x, y }: Position): string | null {
  */
 export function canInsertIntoEdge(design: Design, id: string): boolean {
   const node = design.nodes.get(id);
-  if (node === undefined || !isCallable(node.kind)) return false;
+  if (node === undefined || isShape(node) || !isCallable(node.kind)) return false;
   return ![...design.edges.values()].some(({ source, target }) => source === id || target === id);
 }
 

@@ -1,8 +1,13 @@
-import type { ReactElement } from "react";
+import type { CSSProperties, ReactElement } from "react";
+import { labelAnchor } from "#src/core/appearance/edge-label.ts";
 import { totalRate } from "#src/core/appearance/group-appearance.ts";
-import type { DesignEdge, Position } from "#src/core/design/document.ts";
-import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
+import { labelInk } from "#src/core/appearance/line-appearance.ts";
+import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
+import { canvasPalette } from "#src/core/appearance/palette.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type LabelShape, labelScaleAt, labelScaleOf } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -11,9 +16,12 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
+import type { CanvasState } from "../canvas-state.ts";
+import { Marks } from "../marks.tsx";
 import { EdgeLabelPortal } from "../portals.tsx";
 import { edgeReport } from "../report-by-id.ts";
 import styles from "./edge.module.css";
+import { inkValue } from "./edge-line.tsx";
 import { rateSlot } from "./sync-edge-labels.ts";
 
 interface LabelTextProps {
@@ -23,23 +31,66 @@ interface LabelTextProps {
 }
 
 interface EdgeLabelsProps extends LabelTextProps {
-  readonly id: string;
-  readonly midpoint: Position;
+  readonly edge: DesignEdge;
+  readonly route: EdgeRoute;
   /** Shows `text` and the rate on one line, even if they don't fit. Keyboard focus does the same. */
   readonly isExpanded: boolean;
   readonly isAlert: boolean;
   readonly isDimmed: boolean;
 }
 
+type Placement = LabelPlacement<LabelShape> | undefined;
+
+export function shownLabel({ detail, labels }: CanvasState, id: string): Placement {
+  return detail === "full" ? labels.get(id) : undefined;
+}
+
+function labelStyle({ edge, route }: EdgeLabelsProps, placement: Placement, isExpanded: boolean): CSSProperties {
+  const anchor = labelAnchor(edge, route, placement);
+  const { center = anchor, shape } = placement ?? {};
+  const { width = 0, height = 0, scale = 1, disc } = shape ?? {};
+  // An expanded label grows away from its disc.
+  const away = (offset: number, size: number): number => (disc && Math.abs(offset) > size / 2 ? Math.sign(offset) : 0);
+  const [right, down] = [away(center.x - anchor.x, width), away(center.y - anchor.y, height)];
+  const position = `${center.x - (right * width) / 2}px, ${center.y - (down * height) / 2}px`;
+  const shownScale = isExpanded ? `max(${scale}, var(--pixel, 1))` : scale;
+  return {
+    "--label-ink": inkValue(labelInk(edge)),
+    minWidth: shape?.lines[0]?.startsWith(rateSlot) ? undefined : width / scale,
+    transform: `translate(${position}) scale(${shownScale}) translate(${50 * right - 50}%, ${50 * down - 50}%)`,
+  } as CSSProperties;
+}
+
+interface StepDiscProps extends Pick<EdgeLabelsProps, "edge" | "route" | "isDimmed"> {
+  readonly step: string;
+  readonly isSelected: boolean;
+}
+
+/** A step's number. Unlike the label's text, it shows at any zoom. */
+export function StepDisc({ edge, route, step, isDimmed, isSelected }: StepDiscProps): ReactElement {
+  const placement = useCanvas((state) => shownLabel(state, edge.id));
+  const scale = useCanvas(({ unitsPerPixel }) => labelScaleOf(edge, Math.min(3, labelScaleAt(unitsPerPixel))));
+  return (
+    <EdgeLabelPortal>
+      <svg
+        className={classNames(styles["step"], isSelected && styles["expanded"], isDimmed && styles["dimmed"])}
+        data-step-of={edge.id}
+        aria-hidden="true"
+      >
+        <Marks marks={stepMarks(labelAnchor(edge, route, placement), step, canvasPalette, scale)} />
+      </svg>
+    </EdgeLabelPortal>
+  );
+}
+
 /** A connection's label, as `syncEdgeLabels` wrapped and placed it. */
 export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
-  const { id, text, edges, midpoint, isAlert, isDimmed } = props;
-  const placement = useCanvas(({ detail, labels }) => (detail === "full" ? labels.get(id) : undefined));
+  const { edge, route, text, edges, isAlert, isDimmed } = props;
+  const { id } = edge;
+  const placement = useCanvas((state) => shownLabel(state, id));
   const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
   if (placement === undefined && !isExpanded) return null;
-  const { x, y } = placement?.center ?? midpoint;
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
-  const scale = isExpanded ? "var(--pixel, 1)" : placement?.shape.scale;
   const lines = placement?.shape.lines.map((line) => (
     <div key={line}>{line.startsWith(rateSlot) ? <LineWithRate text={line} edges={edges} /> : line}</div>
   ));
@@ -48,8 +99,13 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
       {leader === null ? null : <path className={styles["leader"]} d={roundedPath(leader)} />}
       <EdgeLabelPortal>
         <div
-          className={classNames(styles["label"], isExpanded && styles["expanded"], isDimmed && styles["dimmed"])}
-          style={{ transform: `translate(-50%, -50%) translate(${x}px, ${y}px) scale(${scale})` }}
+          className={classNames(
+            styles["label"],
+            isExpanded && styles["expanded"],
+            !isExpanded && placement?.shape.disc && styles["bare"],
+            isDimmed && styles["dimmed"],
+          )}
+          style={labelStyle(props, placement, isExpanded)}
           data-label-of={id}
           data-state={isAlert ? "over" : undefined}
           translate="no"

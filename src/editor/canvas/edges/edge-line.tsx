@@ -1,5 +1,8 @@
 import { type CSSProperties, memo, useLayoutEffect, useRef } from "react";
-import { type EdgeAppearance, type EdgeState, edgeLayers, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
+import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
+import { type Ink, type LineAppearance, tipsOf } from "#src/core/appearance/line-appearance.ts";
+import { beadAttributes, linePath } from "#src/core/appearance/marks/line-marks.ts";
+import { canvasPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
@@ -7,15 +10,22 @@ import {
   arrowSize,
   type HeadShape,
   headPaths,
-  tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
-import { type EdgeRoute, linePath, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { styleValues } from "#src/core/design/style/style.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 
-/** Sets the color and `--width`, which `edge.module.css` uses to keep a line and its arrowhead visible at any zoom. */
-export function stateProps(state: EdgeState): { readonly "data-state": EdgeState; readonly style: CSSProperties } {
-  return { "data-state": state, style: { "--width": edgeWidths[state] } as CSSProperties };
+/** Prefers the design token of the same name, which follows forced colors. */
+export const inkValue = (ink: Ink): string => `var(--${ink}, ${canvasPalette[ink]})`;
+
+/** Sets the variables that `edge.module.css` scales, to keep a line and its arrowheads visible at any zoom. */
+export function lineProps({ state, ink, width, dashes }: LineAppearance): {
+  "data-state": string;
+  style: CSSProperties;
+} {
+  const style = { "--edge-color": inkValue(ink), "--width": width, "--dash": dashes?.[0], "--gap": dashes?.[1] };
+  return { "data-state": state, style: style as CSSProperties };
 }
 
 /** Returns the CSS variables that size lines, arrowheads, and handles at a zoom level. */
@@ -24,16 +34,13 @@ export function scaleVariables(unitsPerPixel: number): Readonly<Record<string, n
   return { "--pixel": unitsPerPixel, "--line-scale": line, "--head-scale": head };
 }
 
-export function lineClassName({
-  strokeStyle,
-  state,
-}: Pick<EdgeAppearance, "strokeStyle" | "state">): string | undefined {
-  return classNames(styles["line"], styles[state === "down" ? "down" : strokeStyle]);
+export function lineClassName({ dashes, isDouble }: LineAppearance): string | undefined {
+  return classNames(styles["line"], dashes && styles["dashed"], isDouble && styles["double"]);
 }
 
 interface EdgeLineProps {
   readonly route: EdgeRoute;
-  readonly state: EdgeState;
+  readonly line: LineAppearance;
   /** The route's points, ending short of the target's tags. */
   readonly points: readonly Position[];
   /** A selected edge is already above the others. */
@@ -43,47 +50,64 @@ interface EdgeLineProps {
   readonly isLive: boolean;
 }
 
-const states: readonly EdgeState[] = ["normal", "journey", "over", "down"];
+const inks: readonly Ink[] = [
+  "connection",
+  "brand",
+  "over",
+  ...styleValues.color.map((color) => `${color}Ink` as const),
+];
 const shapes: readonly HeadShape[] = ["filled", "open"];
-const headId = (shape: HeadShape, state: EdgeState): string => `${shape}-head-${state}`;
+const headId = (shape: HeadShape, ink: Ink): string => `${shape}-head-${ink}`;
 
 /** Defines the SVG arrowhead markers that all edges share. */
 export function EdgeHeads() {
   return (
     <svg className={styles["heads"]} aria-hidden="true">
-      {states.map((state) => (
-        <g key={state} className={styles["edge"]} data-state={state}>
-          {shapes.map((shape) => (
-            <HeadMarker key={shape} id={headId(shape, state)} shape={shape} />
-          ))}
-        </g>
-      ))}
+      {inks.flatMap((ink) =>
+        shapes.map((shape) => (
+          <marker
+            key={headId(shape, ink)}
+            id={headId(shape, ink)}
+            orient="auto"
+            overflow="visible"
+            style={{ "--edge-color": inkValue(ink) } as CSSProperties}
+          >
+            <path className={styles[`${shape}Head`]} d={headPaths[shape]} />
+          </marker>
+        )),
+      )}
     </svg>
   );
 }
 
 /** Renders an edge's line and arrowhead. No mode or state relies on color alone. */
-export const EdgeLine = memo(function EdgeLine({ route, points, state, isSelected, isDimmed, isLive }: EdgeLineProps) {
-  const { style: strokeStyle, sharedEnd, branch } = route;
-  const line = useRef<SVGPathElement>(null);
+export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected, isDimmed, isLive }: EdgeLineProps) {
+  const { state, stateInk, glowOpacity } = line;
+  const element = useRef<SVGPathElement>(null);
   const layer = isSelected ? 0 : isDimmed ? -1 : edgeLayers[state];
   // React Flow stacks one SVG element per edge. Changing an edge's `zIndex` prop would rerender the whole flow.
   useLayoutEffect(() => {
-    const svg = layer === 0 ? null : line.current?.ownerSVGElement;
+    const svg = layer === 0 ? null : element.current?.ownerSVGElement;
     svg?.setAttribute("data-layer", String(layer));
     return () => svg?.removeAttribute("data-layer");
   }, [layer]);
-  const path = linePath(points, sharedEnd);
-  const tip = tipOf(points);
+  const path = linePath({ ...route, points }, line);
   return (
     <>
-      {layer <= 0 ? null : <path className={styles["glow"]} d={roundedPath(branch)} />}
-      <path ref={line} className={lineClassName({ strokeStyle, state })} d={path} />
-      {strokeStyle === "double" && state !== "down" ? <path className={styles["core"]} d={path} /> : null}
-      {state === "over" && !isLive ? <path className={styles["beads"]} d={path} /> : null}
-      {tip === null ? null : (
-        <ArrowHead tip={tip} marker={headId(strokeStyle === "dotted" ? "open" : "filled", state)} />
+      {layer <= 0 ? null : (
+        <path
+          className={styles["glow"]}
+          d={roundedPath(route.branch)}
+          stroke={inkValue(stateInk)}
+          strokeOpacity={glowOpacity}
+        />
       )}
+      <path ref={element} className={lineClassName(line)} d={path} />
+      {line.isDouble ? <path className={styles["core"]} d={path} /> : null}
+      {state === "over" && !isLive ? <path d={path} stroke={inkValue(stateInk)} {...beadAttributes(line)} /> : null}
+      {tipsOf(points, line).map((tip, index) => (
+        <ArrowHead key={index === 0 ? "end" : "start"} tip={tip} marker={headId(line.headShape, line.ink)} />
+      ))}
     </>
   );
 });
@@ -97,7 +121,7 @@ interface ArrowHeadProps {
  * Renders an arrowhead as a marker on a short invisible path, whose stroke width sets the marker's length. A separately
  * transformed element would get its own browser layer, and hundreds of them double the cost of panning.
  */
-export function ArrowHead({ tip: { x, y, degrees }, marker }: ArrowHeadProps) {
+function ArrowHead({ tip: { x, y, degrees }, marker }: ArrowHeadProps) {
   const radians = (degrees * Math.PI) / 180;
   const formatPoint = (back: number, sideways: number) => {
     const [cos, sin] = [Math.cos(radians), Math.sin(radians)];
@@ -109,13 +133,4 @@ export function ArrowHead({ tip: { x, y, degrees }, marker }: ArrowHeadProps) {
   // checks treat it as hidden.
   const path = `M${formatPoint(arrowSize.head, 4)}L${formatPoint(arrowSize.head, -4)}M${formatPoint(arrowSize.head, 0)}L${x} ${y}`;
   return <path className={styles["head"]} d={path} markerEnd={`url(#${marker})`} />;
-}
-
-/** An arrowhead marker that inherits its color from its parent element. */
-export function HeadMarker({ id, shape }: { readonly id: string; readonly shape: HeadShape }) {
-  return (
-    <marker id={id} orient="auto" overflow="visible">
-      <path className={styles[shape === "open" ? "openHead" : "filledHead"]} d={headPaths[shape]} />
-    </marker>
-  );
 }

@@ -11,9 +11,9 @@ test("middleSegments skips the end segments and marks pinned ones", () => {
     { x: 120, y: 20 },
   ];
   expect(middleSegments(points, [{ axis: "y", at: 60 }])).toEqual([
-    { axis: "x", at: 40, ordinal: 1, center: { x: 40, y: 30 }, isPinned: false },
-    { axis: "y", at: 60, ordinal: 2, center: { x: 65, y: 60 }, isPinned: true },
-    { axis: "x", at: 90, ordinal: 3, center: { x: 90, y: 40 }, isPinned: false },
+    { axis: "x", at: 40, ordinal: 1, isPinned: false },
+    { axis: "y", at: 60, ordinal: 2, isPinned: true },
+    { axis: "x", at: 90, ordinal: 3, isPinned: false },
   ]);
   expect(middleSegments(points.slice(0, 2), [])).toEqual([]);
 });

@@ -1,11 +1,9 @@
 import type { Position } from "#src/core/design/document.ts";
-import { midpointOf } from "#src/core/design/geometry/box.ts";
 import type { Lane } from "#src/core/design/geometry/pinned-route.ts";
 
 export interface MiddleSegment extends Lane {
   /** 1-based position of the segment, counted from the source. */
   readonly ordinal: number;
-  readonly center: Position;
   readonly isPinned: boolean;
 }
 
@@ -18,7 +16,6 @@ export function middleSegments(points: readonly Position[], pinned: readonly Lan
       axis,
       at: from[axis],
       ordinal: index + 1,
-      center: midpointOf(from, to),
       isPinned: pinned.some((lane) => lane.axis === axis && lane.at === from[axis]),
     };
   });

@@ -1,15 +1,16 @@
+import { catalog } from "#library/catalog.ts";
 import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import { mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
+import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/core/appearance/edge-label.ts";
+import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelShape, labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { joinNonEmpty, mapValues, sameEntries } from "#src/core/util/collections.ts";
+import { getOrCreate, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -39,8 +40,7 @@ type LabelPlacements = ReadonlyMap<string, LabelPlacement<LabelShape>>;
  * avoid overlaps. Returns an unsubscribe function.
  */
 export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => void {
-  let labelTexts: ReadonlyMap<string, string> = new Map();
-  let scale = labelScaleAt(canvas.getState().unitsPerPixel);
+  let shapeCache = new Map<string, readonly LabelShape[]>();
   let shapes: ReadonlyMap<string, readonly LabelShape[]> = new Map();
   let placedRoutes: Routes = new Map();
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
@@ -65,7 +65,9 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     const { detail, routes, boxes, labels } = canvas.getState();
     clearTimeout(settleTimer);
     if (detail !== "full" || shapes.size + labels.size === 0) return;
-    const changed = [...shapes].filter(([id]) => routes.get(id) !== placedRoutes.get(id));
+    const changed = [...shapes].filter(
+      ([id, [first]]) => routes.get(id) !== placedRoutes.get(id) || first?.at !== labels.get(id)?.shape.at,
+    );
     const translated = translateLabels(changed, labels, placedRoutes, routes);
     const moved = changed.filter(([id]) => !translated.has(id));
     if (routes.size <= maxEdgesForFullLayout || moved.length > maxEdgesForFullLayout) {
@@ -82,12 +84,13 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     canvas.setState({ labels: new Map([...labels, ...translated, ...placements]) });
   };
   const refreshLabelTexts = (): boolean => {
-    const latestTexts = collectLabelTexts(session, isCrowded(canvas.getState()));
-    if (sameEntries(labelTexts, latestTexts)) return false;
-    const cachedShapes = new Map([...labelTexts].map(([id, text]) => [text, shapes.get(id)]));
-    shapes = mapValues(latestTexts, (text) => cachedShapes.get(text) ?? labelShapes(text, scale));
-    labelTexts = latestTexts;
-    return true;
+    const [shapesBefore, cacheBefore] = [shapes, shapeCache];
+    shapeCache = new Map();
+    shapes = mapValues(collectLabels(session, canvas.getState()), (label) => {
+      const key = JSON.stringify(label);
+      return getOrCreate(shapeCache, key, () => cacheBefore.get(key) ?? edgeLabelShapes(label));
+    });
+    return !sameEntries(shapes, shapesBefore);
   };
   refreshLabelTexts();
   update();
@@ -100,6 +103,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
       const hasChanged =
         current.design.edges !== before.design.edges ||
         current.design.journeys !== before.design.journeys ||
+        edgeStepNumbers(current.design, catalog) !== edgeStepNumbers(before.design, catalog) ||
         !hasSameRouting(current.headline, before.headline) ||
         shouldShowMetrics(current) !== shouldShowMetrics(before);
       if (hasChanged) updateTexts();
@@ -116,13 +120,15 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     canvas.subscribe((current, before) => {
       const hasNewTexts =
         current.groups.design.edges !== before.groups.design.edges || isCrowded(current) !== isCrowded(before);
-      if (hasNewTexts) updateTexts();
-      if (current.unitsPerPixel !== before.unitsPerPixel) {
-        scale = labelScaleAt(current.unitsPerPixel);
-        shapes = mapValues(labelTexts, (text) => labelShapes(text, scale));
-        update();
-      }
-      if (current.routes !== before.routes || current.boxes !== before.boxes || current.detail !== before.detail)
+      const isZoomed = current.unitsPerPixel !== before.unitsPerPixel;
+      const hasNewShapes = (hasNewTexts || isZoomed) && refreshLabelTexts();
+      if (
+        hasNewShapes ||
+        isZoomed ||
+        current.routes !== before.routes ||
+        current.boxes !== before.boxes ||
+        current.detail !== before.detail
+      )
         update();
     }),
   ];
@@ -143,8 +149,9 @@ function translateLabels(
   for (const [id] of changed) {
     const placement = labels.get(id);
     const offset = findRouteTranslation(before.get(id), current.get(id));
-    if (placement === undefined || offset === null) continue;
-    translated.set(id, { shape: placement.shape, center: translate(placement.center, offset) });
+    if (placement === undefined || offset === null || before.get(id) === current.get(id)) continue;
+    const { shape, center, anchor } = placement;
+    translated.set(id, { shape, center: translate(center, offset), anchor: anchor && translate(anchor, offset) });
   }
   return translated;
 }
@@ -157,30 +164,28 @@ function isCrowded({ size, edges }: CanvasState): boolean {
   return size !== "whole" && size !== "medium" && edges.length > maxEdgesForCompactLabels;
 }
 
-function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap<string, string> {
+function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<string, EdgeLabel> {
   const state = session.store.getState();
   const { design, headline } = state;
-  const hasMetrics = (!hasOnlyNames || showAllNumbers.isOn()) && shouldShowMetrics(state);
+  const hasMetrics = (!isCrowded(canvas) || showAllNumbers.isOn()) && shouldShowMetrics(state);
   const isQuiet = !showAllNumbers.isOn();
   const { live } = uiStore(session).get(playbackSlice);
   const hasRates = hasMetrics && (!isQuiet || live !== null) && uiStore(session).get(blastRadiusSlice) === null;
   const highlight = uiStore(session).get(journeyHighlightSlice);
-  const labelTexts = new Map<string, string>();
+  const [isSketch, minScale] = [!shouldShowMetrics(state), labelScaleAt(canvas.unitsPerPixel)];
+  const labels = new Map<string, EdgeLabel>();
   const groups = displayedGroups(session);
   for (const edge of groups.design.edges.values()) {
-    const merged = groups.merged.get(edge.id) ?? [];
+    const merged = groups.merged.get(edge.id);
     const metrics = edgeReport(headline, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
-    const hasRate = hasRates && metrics !== undefined && !isCut;
-    const label =
-      merged.length > 0
-        ? mergedEdgeLabel(merged, !shouldShowMetrics(state))
-        : edgeTextOf(design, edge, metrics, { hasMetrics, isQuiet, hitRatio, isCut, hasWrites }).label;
-    const text = joinNonEmpty([hasRate && rateSlot, label], ", ");
-    if (text !== "") labelTexts.set(edge.id, text);
+    const rate = hasRates && metrics !== undefined && !isCut && rateSlot;
+    const options = { hasMetrics, isQuiet, hitRatio, isCut, hasWrites, merged, isSketch, rate, minScale } as const;
+    const label = edgeLabel(design, edge, metrics, options);
+    if (label !== null) labels.set(edge.id, label);
   }
-  return labelTexts;
+  return labels;
 }
 
 /** Returns the boxes that labels must avoid. Containers and frames are excluded, because labels fit inside them. */

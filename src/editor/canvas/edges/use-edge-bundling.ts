@@ -1,4 +1,6 @@
 import { useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -10,7 +12,7 @@ import type { FlowEdge } from "../react-flow-nodes.ts";
 import { findEdgeAt } from "./edge-insertion.ts";
 
 // Each edge that is its own DOM element slows down panning and zooming. When a design with more edges than this is
-// zoomed out, only the edges that the user is interacting with stay separate. The rest are bundled.
+// zoomed out, only numbered edges and those that the user is interacting with stay separate.
 
 const maxUnbundledEdges = 200;
 /** Above this many selected edges, assume a box selection and keep drawing them as merged SVG paths. */
@@ -26,13 +28,14 @@ export function useEdgeBundling(): { readonly single: FlowEdge[]; readonly bundl
   const isOn = useCanvas(isBundled) && !isErasing;
   const focusEdges = useCanvas((state) => state.keyboardEdges);
   const insertTarget = useCanvas((state) => state.insertInto);
+  const steps = useSession(({ design }) => edgeStepNumbers(design, catalog));
   return useMemo(() => {
     if (!isOn) return { single: edges, bundled: [] };
     const isSmallSelection = edges.filter(({ selected }) => selected).length <= maxUnbundledSelectedEdges;
     const isSingle = ({ id, selected }: FlowEdge) =>
-      (selected === true && isSmallSelection) || id === insertTarget || focusEdges.includes(id);
+      (selected === true && isSmallSelection) || id === insertTarget || focusEdges.includes(id) || steps.has(id);
     return { single: edges.filter(isSingle), bundled: edges.filter((edge) => !isSingle(edge)) };
-  }, [edges, isOn, focusEdges, insertTarget]);
+  }, [edges, isOn, focusEdges, insertTarget, steps]);
 }
 
 /** Returns the ID of the edge under a point, among edges merged into shared SVG paths. Null if there's none. */

@@ -1,5 +1,7 @@
 import { type JSX, memo, useEffect, useMemo, useState } from "react";
+import { stepOfEdges } from "#src/core/appearance/edge-label.ts";
 import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
+import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
@@ -16,8 +18,8 @@ import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { isEdgeOffSlide, isUnchangedEdge } from "../edges/canvas-edge-appearance.ts";
 import styles from "../edges/edge.module.css";
-import { EdgeLabels, useTotalRate } from "../edges/edge-labels.tsx";
-import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
+import { EdgeLabels, StepDisc, useTotalRate } from "../edges/edge-labels.tsx";
+import { EdgeLine, lineProps } from "../edges/edge-line.tsx";
 import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
 import { useEdgeStateLookup } from "../edges/use-edge-state-lookup.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
@@ -39,6 +41,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const isFar = useCanvas(({ detail }) => detail !== "full");
   const isEditing = useCanvas(({ renaming }) => renaming === id);
   const hasMetrics = useSession(shouldShowMetrics);
+  const step = useSession(({ design }) => stepOfEdges(design, edges));
   const isLive = useUi(playbackSlice, ({ live }) => live !== null);
   const stateOf = useEdgeStateLookup();
   const isUnchanged = useUi(comparisonSlice, (comparison) =>
@@ -61,6 +64,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
 
   const { design } = session.store.getState();
   const state = worstEdgeState(edges.map(stateOf));
+  const line = lineAppearance(record, route.style, state);
   const label = mergedEdgeLabel(edges, true);
   const ends = `${nameOf(design, source)} to ${nameOf(design, target)}`;
   const isDimmed = isUnchanged || isOffSlide;
@@ -68,21 +72,17 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   return (
     <>
       <desc id={descriptionId(id)}>
-        {joinNonEmpty([ends, label, rate !== null && formatRate(rate).replace("/s", " per second")], ", ")}
+        {joinNonEmpty(
+          [ends, label, step && `step ${step}`, rate !== null && formatRate(rate).replace("/s", " per second")],
+          ", ",
+        )}
       </desc>
       <g
         className={classNames(styles["edge"], selected && styles["selected"], isDimmed && styles["dimmed"])}
-        {...stateProps(state)}
+        {...lineProps(line)}
       >
         <path className={styles["halo"]} d={path} />
-        <EdgeLine
-          points={points}
-          route={route}
-          isSelected={selected}
-          isDimmed={isDimmed}
-          state={state}
-          isLive={isLive}
-        />
+        <EdgeLine points={points} route={route} isSelected={selected} isDimmed={isDimmed} line={line} isLive={isLive} />
         <path
           className={styles["hit"]}
           d={path}
@@ -90,11 +90,14 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
           onPointerLeave={() => setIsHovered(false)}
         />
       </g>
+      {step === "" ? null : (
+        <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected} />
+      )}
       {isFar ? null : (
         <EdgeLabels
-          id={id}
+          edge={record}
           text={label}
-          midpoint={route.label}
+          route={route}
           isExpanded={selected || isHovered}
           edges={ratedEdges}
           isAlert={state === "over"}

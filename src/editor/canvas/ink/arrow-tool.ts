@@ -1,10 +1,18 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { ArrowEnd, Position } from "#src/core/design/document.ts";
-import { boxBetween, distanceBetween, offsetBetween, roundPoint, zeroPoint } from "#src/core/design/geometry/box.ts";
+import {
+  boxBetween,
+  distanceBetween,
+  type LineSegment,
+  offsetBetween,
+  roundPoint,
+  zeroPoint,
+} from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { arrowEndAt } from "../edges/arrow-endpoints.ts";
+import { constrainAngle } from "../constrain.ts";
+import { arrowAttachmentAt } from "../edges/attachments.ts";
 import { connect } from "../edges/connect-gesture.ts";
 import { componentIdAt, focusItem } from "../focus.ts";
 import type { GestureHandler } from "./pointer-gesture.ts";
@@ -20,6 +28,7 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
   const { canvas, session, view } = tools;
   let from: Position = zeroPoint;
   let to: Position = from;
+  let isConstrained = false;
 
   /** Returns the nodes that the drag would connect, or null if it would create an annotation. */
   function findConnectedNodes(): { readonly source: string; readonly target: string } | null {
@@ -51,8 +60,9 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
       [from, to] = [point, point];
       line.style.strokeWidth = "2px";
     },
-    move(point) {
-      to = point;
+    move(point, isShiftDown) {
+      isConstrained = isShiftDown;
+      to = isConstrained ? constrainAngle(from, point) : point;
       updatePreview();
     },
     end(isCommitted) {
@@ -60,23 +70,33 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
       clear();
       if (!isCommitted || distanceBetween(from, to) < minLength) return;
       session.setTool("select");
-      if (call === null) addFreeArrow(tools, tool, from, to);
+      if (call === null) addFreeArrow(tools, tool, [from, to], isConstrained);
       else connect(session, { from: call.source }, call.target);
     },
   };
 }
 
-function addFreeArrow({ session, view }: CanvasTools, tool: "arrow" | "line", from: Position, to: Position): void {
+function addFreeArrow(
+  { canvas, session, view }: CanvasTools,
+  tool: "arrow" | "line",
+  [from, to]: LineSegment,
+  isConstrained: boolean,
+): void {
   const { design } = session.store.getState();
   const [start, end] = [view.toCanvas(from), view.toCanvas(to)];
   const topLeft = roundPoint(boxBetween(start, end));
 
-  const first: ArrowEnd = arrowEndAt(design, undefined, from, offsetBetween(topLeft, start));
+  const endAt = (point: Position, other: Position): ArrowEnd => {
+    // Attaching an end would change the angle.
+    const found = isConstrained ? undefined : arrowAttachmentAt(canvas.getState(), point, other);
+    return found ? { at: found.id } : roundPoint(offsetBetween(topLeft, point));
+  };
   const annotation = {
     id: nextId(design, tool),
     type: "arrow" as const,
     position: topLeft,
-    ends: [first, arrowEndAt(design, first, to, offsetBetween(topLeft, end))],
+    ends: [endAt(start, end), endAt(end, start)],
+    dash: "solid" as const,
     ...(tool === "line" ? { heads: "none" as const } : {}),
   };
   if (

@@ -1,5 +1,4 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { pinSegments } from "#src/core/design/commands/edge-commands.ts";
 import {
   buildReversedEdge,
   invalidCallReason,
@@ -18,6 +17,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import { type NumberedCall, numberCalls, parallelCallsLabel, sequentialCallLabel } from "../edges/call-numbers.ts";
 import { notifyIfDrawnOnly } from "../edges/connect-gesture.ts";
+import { lineActions } from "../edges/line-actions.ts";
 
 /** Returns the reason that edge actions are disabled, or null if they're enabled. */
 const requireEditableEdge = (state: SessionState): string | null => {
@@ -52,7 +52,8 @@ function isParallelCall(current: SessionState): boolean {
 }
 
 /** Actions on the selected edge, other than renaming. */
-export function edgeActions({ session }: CanvasTools): readonly Action[] {
+export function edgeActions(tools: CanvasTools): readonly Action[] {
+  const { session } = tools;
   const state = session.store.getState;
   const withSelectedEdge = (run: (edge: DesignEdge, design: Design) => void) => () => {
     const edge = getSelectedEdge(state());
@@ -122,18 +123,6 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
         (isParallelCall(current) ? null : "This call doesn't run in parallel with another."),
       run: withSelectedEdge(({ id }) => session.runOrNotify(sequentialCallLabel, setEdgeParallel, { id, with: null })),
     },
-    {
-      id: "free-route",
-      name: "Reset route",
-      group: "edit",
-      keywords: ["pinned", "line", "straighten", "unpin"],
-      disabledReason: (current) => {
-        const isPinned = getSelectedEdge(current)?.route !== undefined;
-        return requireEditableEdge(current) ?? (isPinned ? null : "This connection has no pinned segments.");
-      },
-      run: withSelectedEdge((edge, design) =>
-        session.runOrNotify(`Reset route of ${connectionName(design, edge)}`, pinSegments, { id: edge.id, route: [] }),
-      ),
-    },
+    ...lineActions(tools),
   ];
 }

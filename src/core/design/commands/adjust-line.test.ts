@@ -1,19 +1,20 @@
 import { expect, test } from "vitest";
+import { kindDirectory as kinds } from "#library/catalog.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "../change.ts";
 import { changeScopeOf } from "../change-scope.ts";
-import { pinSegments } from "./edge-commands.ts";
+import { adjustLine } from "./adjust-line.ts";
 
 test("pinning and unpinning segments affects only the diagram", () => {
   const start = design("api -> db");
-  const pinned = pinSegments(start, { id: "e1", route: [{ x: 140 }, { y: -60 }] });
+  const pinned = adjustLine(start, { id: "e1", changes: { route: [{ x: 140 }, { y: -60 }], labelAt: 0.2 }, kinds });
   if (!pinned.ok) throw new Error(pinned.problem.message);
   expect(pinned.value.edges.get("e1")?.route).toEqual([{ x: 140 }, { y: -60 }]);
   expect(changeScopeOf(diffDesigns(start, pinned.value))).toBe("drawing");
-  const unpinned = pinSegments(pinned.value, { id: "e1", route: [] });
+  const unpinned = adjustLine(pinned.value, { id: "e1", changes: { route: undefined, labelAt: undefined }, kinds });
   expect(unpinned.ok && unpinned.value).toEqual(start);
 });
 
-test("pinSegments rejects a NaN coordinate", () => {
-  expect(pinSegments(design("api -> db"), { id: "e1", route: [{ x: Number.NaN }] }).ok).toBe(false);
+test("adjustLine rejects a NaN coordinate", () => {
+  expect(adjustLine(design("api -> db"), { id: "e1", changes: { route: [{ x: Number.NaN }] }, kinds }).ok).toBe(false);
 });

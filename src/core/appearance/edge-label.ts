@@ -1,0 +1,67 @@
+import { catalog } from "#library/catalog.ts";
+import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
+import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
+import { type LabelShape, labelScaleOf, labelShapes, stepSize } from "#src/core/design/geometry/label-shapes.ts";
+import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { pointAt } from "#src/core/design/geometry/polyline.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { type EdgeTextOptions, edgeTextOf } from "./edge-text.ts";
+import { mergedEdgeLabel } from "./group-appearance.ts";
+import { edgeStepNumbers } from "./numbered-steps.ts";
+
+/** Everything that decides the size and position of a connection's label. */
+export interface EdgeLabel {
+  readonly text: string;
+  readonly step: string;
+  readonly at: number | undefined;
+  readonly scale: number;
+}
+
+interface EdgeLabelOptions extends EdgeTextOptions {
+  /** The connections that the line stands for, if it ends at a collapsed group. */
+  readonly merged: readonly DesignEdge[] | undefined;
+  readonly isSketch: boolean;
+  readonly rate: string | false;
+  /** The scale that keeps text legible at the current zoom. */
+  readonly minScale: number;
+}
+
+/** Returns a connection's label for the canvas and exports, or null if it has none. */
+export function edgeLabel(
+  design: Design,
+  edge: DesignEdge,
+  report: EdgeReport | undefined,
+  options: EdgeLabelOptions,
+): EdgeLabel | null {
+  const { merged, isSketch, rate, minScale } = options;
+  const label = merged ? mergedEdgeLabel(merged, isSketch) : edgeTextOf(design, edge, report, options).label;
+  const text = joinNonEmpty([rate, label], ", ");
+  const step = stepOfEdges(design, merged ?? [edge]);
+  return text + step === "" ? null : { text, step, at: edge.labelAt, scale: labelScaleOf(edge, minScale) };
+}
+
+/** Returns the step numbers on a line, or an empty string. */
+export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): string {
+  const numbers = edgeStepNumbers(design, catalog);
+  return numbers.size === 0 ? "" : joinNonEmpty(unique(edges.map(({ id }) => numbers.get(id))), ", ");
+}
+
+export function edgeLabelShapes({ text, step, at, scale }: EdgeLabel): readonly LabelShape[] {
+  const shapes = text === "" ? [{ lines: [], width: 0, height: 0, scale }] : labelShapes(text, scale);
+  if (step === "") return shapes.map((shape) => ({ ...shape, at }));
+  // The text beside a disc has no chip, so it needs less padding.
+  return shapes.map((shape) => ({
+    ...shape,
+    width: Math.max(0, shape.width - 12 * scale),
+    height: Math.max(0, shape.height - 6 * scale),
+    at,
+    disc: stepSize(step, scale),
+  }));
+}
+
+/** Returns the point that a label belongs to. A step's disc is there, even if its text was left out. */
+export function labelAnchor({ labelAt }: DesignEdge, route: EdgeRoute, placement?: LabelPlacement): Position {
+  if (placement !== undefined) return placement.anchor ?? placement.center;
+  return labelAt === undefined ? route.label : pointAt(route.points, labelAt);
+}

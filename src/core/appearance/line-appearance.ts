@@ -1,0 +1,69 @@
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { type ArrowTip, arrowSize, type HeadShape, shortenEnd, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
+import type { Polyline } from "#src/core/design/geometry/polyline.ts";
+import type { Style, StyleValue } from "#src/core/design/style/style.ts";
+import type { EdgeState } from "./edge-appearance.ts";
+import type { DiagramPalette } from "./palette.ts";
+
+export type Ink = keyof DiagramPalette;
+
+/** How a connection or an arrow looks at 100% zoom. Lengths are in canvas units. */
+export interface LineAppearance {
+  readonly state: EdgeState;
+  readonly ink: Ink;
+  /** The color of the glow and beads, which show the state even if the line has its own color. */
+  readonly stateInk: Ink;
+  readonly glowOpacity: number;
+  readonly width: number;
+  /** The lengths of a dash and a gap. */
+  readonly dashes: readonly number[] | undefined;
+  readonly isDouble: boolean;
+  readonly heads: StyleValue<"heads">;
+  readonly headShape: HeadShape;
+}
+
+const stateInks = { normal: "connection", journey: "brand", over: "over", down: "connection" } as const;
+const extraWidths = { normal: 0, journey: 0.95, over: 1.15, down: 0 } as const;
+const weights = { thin: arrowSize.line, medium: 2.25, thick: 3.75 } as const;
+
+/** Combines a line's own style with its call mode and state. A line that's down ignores its style, to look broken. */
+export function lineAppearance(style: Style, mode: StrokeStyle, state: EdgeState): LineAppearance {
+  const { color, weight = "thin", dash = mode } = state === "down" ? ({ dash: "down" } as const) : style;
+  // Round caps lengthen each dash by the line's width, so the gaps grow with it.
+  const growth = 2 * (weights[weight] - weights.thin);
+  const patterns: Partial<Record<typeof dash, number[]>> = {
+    dashed: [4 + growth, 5 + growth],
+    dotted: [style.dash === undefined && growth === 0 ? 2 : 0.5, 4 + growth],
+    down: [1, 5],
+  };
+  const glowOpacity = color === undefined ? 0.11 : 0.3;
+  return {
+    state,
+    ink: color === undefined ? stateInks[state] : `${color}Ink`,
+    stateInk: stateInks[state],
+    glowOpacity: extraWidths[state] > 0 ? glowOpacity : 0,
+    width: weights[weight] + extraWidths[state],
+    dashes: patterns[dash],
+    isDouble: dash === "double",
+    heads: style.heads ?? "end",
+    headShape: mode === "dotted" && style.dash === undefined ? "open" : "filled",
+  };
+}
+
+export function tipsOf(points: Polyline, { heads }: LineAppearance): ArrowTip[] {
+  const tips = [heads === "none" ? null : tipOf(points), heads === "both" ? tipOf(points.toReversed()) : null];
+  return tips.filter((tip) => tip !== null);
+}
+
+/** Ends a line inside its filled arrowheads, so that it doesn't blunt their tips. */
+export function shaftOf(points: Polyline, { heads, headShape }: LineAppearance): Polyline {
+  if (heads === "none" || headShape === "open") return points;
+  const shaft = shortenEnd(points, arrowSize.head - 1);
+  return heads === "both" ? shortenEnd(shaft.toReversed(), arrowSize.head - 1).toReversed() : shaft;
+}
+
+/** Returns the color of a label's text. */
+export function labelInk({ color }: Pick<DesignEdge, "color">): Ink {
+  return color === undefined ? "ink" : `${color}Ink`;
+}

@@ -1,0 +1,98 @@
+import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
+import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/core/appearance/edge-label.ts";
+import { labelInk, lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
+import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { type Box, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
+import { type CardDecorations, endBeforeCard } from "#src/core/design/geometry/card-decorations.ts";
+import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelPlacement, labelBoxes, leaderLineOf, placeLabels } from "#src/core/design/geometry/place-labels.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import type { DrawnEdge } from "./diagram-appearance.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
+import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+
+interface EdgeContext {
+  readonly routes: ReadonlyMap<string, EdgeRoute>;
+  readonly cards: ReadonlyMap<string, Box>;
+  readonly decorationsOf: (id: string) => CardDecorations;
+  /** The boxes that labels avoid. */
+  readonly obstacles: readonly Box[];
+  readonly palette: DiagramPalette;
+  readonly zoom: number;
+  readonly textScale: number;
+}
+
+interface DrawnEdges {
+  /** The SVG that goes below the cards, and above them. */
+  readonly below: readonly string[];
+  readonly above: readonly string[];
+  readonly labels: ReadonlyMap<string, LabelPlacement<LabelShape>>;
+  /** Together, these boxes cover every line and label. */
+  readonly boxes: readonly Box[];
+  readonly omittedLabels: readonly (Pick<DesignEdge, "source" | "target"> & { readonly label: string })[];
+}
+
+/** Draws the connections with their labels and step numbers. */
+export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): DrawnEdges {
+  const { routes, cards, decorationsOf, obstacles, palette, zoom, textScale } = context;
+  const shapes = new Map(edges.flatMap(({ edge, label }) => (label ? [[edge.id, edgeLabelShapes(label)]] : [])));
+  const labels = placeLabels(routes, shapes, obstacles, textScale === 1 ? "cover" : "leave-out");
+  const below: string[] = [];
+  const above: string[] = [];
+  const boxes = [...labels.values()].flatMap(labelBoxes);
+  for (const drawn of edges.toSorted(ascending(({ state }) => edgeLayers[state]))) {
+    const { edge, strokeStyle, state, label } = drawn;
+    const [route, placement] = [routes.get(edge.id), labels.get(edge.id)];
+    if (route === undefined) continue;
+    const points = endBeforeCard(route.points, cards.get(edge.target), decorationsOf(edge.target));
+    boxes.push(...points.map(pointBox));
+    below.push(
+      marksToSvg(lineMarks({ ...route, points }, lineAppearance(edge, strokeStyle, state), palette, 1 / zoom)),
+    );
+    if (label?.text && placement) {
+      below.push(drawLeaderLine(placement, palette));
+      above.push(drawLabel(drawn, label, placement, palette));
+    }
+    if (label?.step)
+      above.push(marksToSvg(stepMarks(labelAnchor(edge, route, placement), label.step, palette, label.scale)));
+  }
+  const omittedLabels = edges.flatMap(({ edge: { id, source, target }, label }) =>
+    label?.text && !labels.has(id) ? { source, target, label: label.text } : [],
+  );
+  return { below, above, labels, boxes, omittedLabels };
+}
+
+/** If the label is truncated, its tooltip has the full text. */
+function drawLabel(
+  { edge, state }: DrawnEdge,
+  { text, step }: EdgeLabel,
+  { center, shape }: LabelPlacement<LabelShape>,
+  palette: DiagramPalette,
+): string {
+  const { lines, scale, isTruncated } = shape;
+  const [fill, stroke, ink] =
+    state === "over"
+      ? [palette.overWash, palette.over, palette.overText]
+      : [palette.panel, palette.line, palette[labelInk(edge)]];
+  const size = labelFont.size * scale;
+  const middleOf = (line: number): number => center.y + (line - (lines.length - 1) / 2) * labelFont.lineHeight * scale;
+  return [
+    isTruncated ? `<g><title>${escapeXml(text)}</title>` : "<g>",
+    step === "" ? svgRect(boxAround(center, shape), 11 * scale, `fill="${fill}" stroke="${stroke}"`) : "",
+    ...lines.map((line, index) =>
+      svgText(center.x, baselineAt(middleOf(index), size), line, { size, ink, align: "middle" }),
+    ),
+    "</g>",
+  ].join("");
+}
+
+function drawLeaderLine(placement: LabelPlacement<LabelShape>, { fieldLine }: DiagramPalette): string {
+  const line = leaderLineOf(placement);
+  return line === null
+    ? ""
+    : `<path d="${roundedPath(line)}" stroke="${fieldLine}" stroke-width="${num(placement.shape.scale)}" stroke-dasharray="2 2"/>`;
+}
