@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { parseMarkdown } from "#src/core/design/text/markdown.ts";
 import { anchorOf } from "#src/editor/manual/load-manual-page.ts";
-import { parseMarkdown } from "#src/editor/shared/markdown.ts";
 import { root } from "../../scripts/lib/processes.mjs";
 import { readText } from "./pages.ts";
 
@@ -29,8 +29,8 @@ const findPlaceholders = (text: string): readonly string[] =>
 const findEmptyColumns = (text: string): readonly string[] =>
   parseMarkdown(text).flatMap((block) =>
     block.type === "table"
-      ? block.head
-          .filter((_, column) => block.rows.every((row) => !row[column]?.length))
+      ? (block.rows[0] ?? [])
+          .filter((_, column) => block.rows.slice(1).every((row) => !row[column]?.length))
           .map(([title]) => title?.text ?? "")
       : [],
   );

@@ -1,7 +1,8 @@
 import type { Annotation, ArrowEnd, Design, Position } from "./document.ts";
+import { annotationSize } from "./geometry/annotation-text.ts";
 import { zeroPoint } from "./geometry/box.ts";
 import { nodeSize } from "./node-sizes.ts";
-import { absolutePosition, canvasItem } from "./queries.ts";
+import { absolutePosition } from "./queries.ts";
 
 /** Lowercase display name of each annotation type. The editor also uses it as the ID prefix of a new annotation. */
 export const annotationLabels = {
@@ -31,6 +32,7 @@ export function detachArrowEnds(design: Design, arrow: Annotation, isRetained: (
 
 function centerOf(design: Design, id: string, origin: Position): Position {
   const { x, y } = absolutePosition(design, id) ?? origin;
-  const { width, height } = canvasItem(design, id)?.size ?? nodeSize;
+  const annotation = design.annotations.get(id);
+  const { width, height } = annotation ? annotationSize(annotation) : (design.nodes.get(id)?.size ?? nodeSize);
   return { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
 }

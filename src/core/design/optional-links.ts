@@ -1,4 +1,6 @@
-import type { Design, Table } from "./document.ts";
+import { idsOf, indexById } from "#src/core/util/collections.ts";
+import { detachArrowEnds } from "./annotations.ts";
+import type { Annotation, Design, Table } from "./document.ts";
 import { withoutBrokenCalls } from "./route.ts";
 
 export type LinkedTable = "nodes" | "journeys" | "entities";
@@ -15,10 +17,24 @@ export const optionalLinks = {
 
 /** Clears the references from routes, entities, and endpoints to deleted records. Unchanged values keep their identity. */
 export function clearBrokenLinks(edited: Design): Design {
-  const design = withoutBrokenCalls(edited);
+  const design = withoutOrphanTables(withoutBrokenCalls(edited));
   const entities = clearInTable(design, design.entities, optionalLinks.entities);
   const endpoints = clearInTable(design, design.endpoints, optionalLinks.endpoints);
   return entities === design.entities && endpoints === design.endpoints ? design : { ...design, entities, endpoints };
+}
+
+/** Removes the canvas tables of deleted entities and journeys, and detaches their arrows. */
+function withoutOrphanTables(design: Design): Design {
+  const hasSource = ({ shows, of }: Annotation): boolean =>
+    of === undefined ||
+    (shows === "steps"
+      ? [...design.journeys.values()].some(({ id, numbered }) => numbered || id === of)
+      : design.entities.has(of));
+  const orphans = idsOf([...design.annotations.values()].filter((item) => item.shows && !hasSource(item)));
+  if (orphans.length === 0) return design;
+  const isKept = (id: string): boolean => !orphans.includes(id);
+  const kept = [...design.annotations.values()].filter(({ id }) => isKept(id));
+  return { ...design, annotations: indexById(kept.map((item) => detachArrowEnds(design, item, isKept))) };
 }
 
 function clearInTable<Key extends string, Item extends { readonly [K in Key]?: string }>(

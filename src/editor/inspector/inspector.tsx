@@ -5,7 +5,9 @@ import { updateAnnotation } from "#src/core/design/commands/annotation-commands.
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { openTableSource } from "#src/editor/shared/data-model/show-table.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DesignInspector } from "./design-inspector.tsx";
@@ -62,16 +64,19 @@ const fieldLabels: { readonly [Type in Annotation["type"]]?: string } = {
 };
 
 function AnnotationInspector({ annotation }: { readonly annotation: Annotation }) {
-  const { run } = useSessionCommands();
+  const session = useSessionCommands();
   return (
     <InspectorFrame title={capitalize(annotationLabels[annotation.type])} subtitle="Not included in the analysis">
-      {annotation.type === "freehand" ? null : (
+      {annotation.shows && (
+        <Button onClick={() => openTableSource(session, annotation)}>Edit {annotation.shows}</Button>
+      )}
+      {annotation.type === "freehand" || annotation.shows ? null : (
         <TextField
           label={fieldLabels[annotation.type] ?? "Text"}
           value={annotation.text ?? ""}
           multiline={annotation.type !== "frame"}
           onCommit={(text) =>
-            run("Edit text", updateAnnotation, { annotation: { ...annotation, text }, kinds: kindDirectory })
+            session.run("Edit text", updateAnnotation, { annotation: { ...annotation, text }, kinds: kindDirectory })
           }
         />
       )}

@@ -1,10 +1,12 @@
+import { catalog } from "#library/catalog.ts";
+import { liveText, withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { Command, Design, Position } from "#src/core/design/document.ts";
+import type { Annotation, Command, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
@@ -136,7 +138,8 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     copySelection() {
       const { design, selectedNodes } = current();
       if (selectedNodes.size === 0) return null;
-      return printFragment(withDerivedRates(design, withDependents(design, copyFragment(design, itemsToCopy()))));
+      const fragment = copyFragment(withLiveTables(design, catalog), itemsToCopy());
+      return printFragment(withDerivedRates(design, withDependents(design, fragment)));
     },
     paste(text, target, fallbackAction) {
       const parsed = readFragment(text, kinds);
@@ -149,7 +152,8 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const { whole, ...copied } = parsed.value;
       const before = current().design;
       if (whole !== undefined && isBlankDesign(before)) return pasteWholeDesign(whole);
-      const fragment = withRatesFor(before, whole === undefined ? copied : withDerivedRates(whole, copied));
+      const rated = withRatesFor(before, whole === undefined ? copied : withDerivedRates(whole, copied));
+      const fragment = { ...rated, annotations: rated.annotations.map((item) => withSourceIn(before, item, whole)) };
       const count = fragment.nodes.length + fragment.annotations.length;
       if (count === 0) return false;
       const positionKey = JSON.stringify(target?.center);
@@ -246,6 +250,13 @@ function withRatesFor(target: Design, fragment: Fragment): Fragment {
     return derived !== undefined && needsRate ? { ...journey, ratePerSecond: derived.ratePerSecond } : journey;
   });
   return { ...fragment, journeys };
+}
+
+/** Makes a pasted table static, unless the target design has a source with the same content. */
+function withSourceIn(target: Design, annotation: Annotation, origin: Design | undefined): Annotation {
+  const { shows, of: _of, ...plain } = annotation;
+  const text = (origin && liveText(origin, catalog, annotation)) ?? annotation.text ?? "";
+  return shows === undefined || liveText(target, catalog, annotation) === text ? annotation : { ...plain, text };
 }
 
 /** Lists the content that pasting a design file into another design leaves out. */

@@ -1,5 +1,5 @@
-import { useMemo } from "react";
-import { type Block, type Inline, parseMarkdown } from "./markdown.ts";
+import { createElement, type ReactNode, useMemo } from "react";
+import { type Block, parseMarkdown, type Span } from "#src/core/design/text/markdown.ts";
 import styles from "./markdown-view.module.css";
 
 interface MarkdownViewProps {
@@ -11,104 +11,51 @@ interface MarkdownViewProps {
 /** Renders Markdown as React elements. Source text is never interpreted as HTML. */
 export function MarkdownView({ source, heading = "h3" }: MarkdownViewProps) {
   const blocks = useMemo(() => parseMarkdown(source), [source]);
+  return createElement("div", { className: styles["markdown"] }, ...blocks.map((block) => blockView(block, heading)));
+}
+
+/** Spread children need no keys, and these are never reordered. */
+function element(tag: string, children: readonly ReactNode[]): ReactNode {
+  return createElement(tag, tag === "th" ? { scope: "col" } : null, ...children);
+}
+
+function blockView(block: Block, heading: string): ReactNode {
+  if (block.type === "blank") return null;
+  if (block.type === "list") {
+    const items = block.items.map(({ blocks }) =>
+      element(
+        "li",
+        blocks.map((each) => blockView(each, heading)),
+      ),
+    );
+    return element(block.ordered ? "ol" : "ul", items);
+  }
+  if (block.type !== "table")
+    return element({ heading, paragraph: "p", code: "pre" }[block.type], block.spans.map(spanView));
+  const [head, ...rows] = block.rows.map((cells, row) =>
+    element(
+      "tr",
+      cells.map((cell) => element(row === 0 ? "th" : "td", cell.map(spanView))),
+    ),
+  );
   return (
-    <div className={styles["markdown"]}>
-      {blocks.map((block, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: blocks are never reordered.
-        <BlockView key={index} block={block} heading={heading} />
-      ))}
+    <div className={styles["scroll"]}>
+      <table>
+        <thead>{head}</thead>
+        {element("tbody", rows)}
+      </table>
     </div>
   );
 }
 
-function BlockView({ block, heading: Heading }: { readonly block: Block; readonly heading: "h2" | "h3" }) {
-  switch (block.type) {
-    case "heading":
-      return (
-        <Heading>
-          <InlineView content={block.content} />
-        </Heading>
-      );
-    case "paragraph":
-      return (
-        <p>
-          <InlineView content={block.content} />
-        </p>
-      );
-    case "code":
-      return (
-        <pre>
-          <code>{block.text}</code>
-        </pre>
-      );
-    case "list": {
-      const List = block.ordered ? "ol" : "ul";
-      return (
-        <List>
-          {block.items.map((item, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: list items are never reordered.
-            <li key={index}>
-              <InlineView content={item} />
-            </li>
-          ))}
-        </List>
-      );
-    }
-    case "table":
-      return (
-        <div className={styles["scroll"]}>
-          <table>
-            <thead>
-              <tr>
-                {block.head.map((cell, index) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: cells are never reordered.
-                  <th key={index} scope="col">
-                    <InlineView content={cell} />
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {block.rows.map((row, index) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: rows are never reordered.
-                <tr key={index}>
-                  {row.map((cell, column) => (
-                    // biome-ignore lint/suspicious/noArrayIndexKey: cells are never reordered.
-                    <td key={column}>
-                      <InlineView content={cell} />
-                    </td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
-      );
-  }
-}
-
-function InlineView({ content }: { readonly content: readonly Inline[] }) {
-  return content.map((span, index) => {
-    switch (span.type) {
-      case "text":
-        return span.text;
-      case "code":
-        // biome-ignore lint/suspicious/noArrayIndexKey: inline spans are never reordered.
-        return <code key={index}>{span.text}</code>;
-      case "strong":
-        // biome-ignore lint/suspicious/noArrayIndexKey: inline spans are never reordered.
-        return <strong key={index}>{span.text}</strong>;
-      case "emphasis":
-        // biome-ignore lint/suspicious/noArrayIndexKey: inline spans are never reordered.
-        return <em key={index}>{span.text}</em>;
-      case "link":
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: inline spans are never reordered.
-          <a key={index} href={span.href} target={span.href.startsWith("#") ? undefined : "_blank"} rel="noreferrer">
-            {span.text}
-          </a>
-        );
-    }
-    return null;
-  });
+function spanView({ text, isBold, isItalic, isCode, href }: Span): ReactNode {
+  let view: ReactNode = isCode ? <code>{text}</code> : text;
+  if (isItalic) view = <em>{view}</em>;
+  if (isBold) view = <strong>{view}</strong>;
+  if (href === undefined) return view;
+  return (
+    <a href={href} target={href.startsWith("#") ? undefined : "_blank"} rel="noreferrer">
+      {view}
+    </a>
+  );
 }

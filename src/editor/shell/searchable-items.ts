@@ -1,7 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 
 interface SearchableItem {
   readonly id: string;
@@ -19,10 +21,10 @@ export function listSearchableItems(design: Design): readonly SearchableItem[] {
     hint: catalog.get(kind)?.title ?? kind,
     isEdge: false,
   }));
-  const annotations = [...design.annotations.values()].flatMap(({ id, type, text = "" }) =>
+  const annotations = [...withLiveTables(design, catalog).annotations.values()].flatMap(({ id, type, text = "" }) =>
     text.trim() === ""
       ? []
-      : [{ id, label: text.trim().replace(/\s+/g, " "), hint: annotationLabels[type], isEdge: false }],
+      : [{ id, label: plainText(text).trim().replace(/\s+/g, " "), hint: annotationLabels[type], isEdge: false }],
   );
   const edges = [...design.edges.values()].flatMap(({ id, name = "", source, target }) => {
     const hint = `${nodeName(design, source)} → ${nodeName(design, target)}`;

@@ -4,12 +4,13 @@ import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import { annotationFont, annotationPadding } from "#src/core/design/geometry/annotation-text.ts";
+import { annotationPadding } from "#src/core/design/geometry/annotation-text.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { type CardDecorations, decorationBoxes, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { titleBox, titleSizes, withBadge } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
+import { textFonts } from "#src/core/design/geometry/layout-text.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -136,7 +137,7 @@ function decorationsOf(
 
 function frameTitleBox({ x, y }: Box, text: string): Box {
   const { left, top } = annotationPadding.frame;
-  return { x: x + left, y: y + top, width: textWidth(text, annotationFont.size), height: annotationFont.lineHeight };
+  return { x: x + left, y: y + top, width: textWidth(text, textFonts.small.size), height: textFonts.small.lineHeight };
 }
 
 function shapesOfLabels(design: Design, report: AnalysisReport, journey: JourneyReport | undefined, scale: number) {
@@ -145,7 +146,7 @@ function shapesOfLabels(design: Design, report: AnalysisReport, journey: Journey
   const isWrite = design.journeys.get(journey?.id ?? "")?.operation === "write";
   return new Map(
     [...design.edges.values()].flatMap((edge) => {
-      const hasWrites = flow === undefined ? "any" : isWrite && journeySteps(flow).edgeIds.has(edge.id);
+      const hasWrites = flow !== undefined && isWrite && journeySteps(flow).edgeIds.has(edge.id);
       const options = { hasMetrics: true, isQuiet: false, hitRatio: null, isCut: false, hasWrites } as const;
       const { label } = edgeTextOf(design, edge, edges.get(edge.id), options);
       return label === "" ? [] : [[edge.id, labelShapes(label, scale)] as const];

@@ -1,10 +1,8 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Annotation } from "../document.ts";
 import type { Size } from "./box.ts";
-import { type Paragraph, wrapText } from "./wrap-text.ts";
-
-/** Font metrics for annotation text on the canvas and in exports, in canvas units. */
-export const annotationFont = { size: 12, lineHeight: 17 } as const;
+import { layoutText, type TextFont, type TextLayout, textFonts } from "./layout-text.ts";
+import { truncateToWidth } from "./wrap-text.ts";
 
 export const annotationPadding = {
   note: { top: 10, left: 15, right: 12 },
@@ -15,18 +13,6 @@ export const annotationPadding = {
   image: { top: 10, left: 12, right: 12 },
 } as const;
 
-export function wrapAnnotationText({ type, text = "" }: Annotation, width: number): readonly Paragraph[] {
-  const { left, right } = annotationPadding[type];
-  return text === "" ? [] : wrapText(text, annotationFont, Math.max(1, width - left - right));
-}
-
-/** Returns the height that a note or text annotation needs for its text, or 0 for other types. */
-export function annotationTextHeight(annotation: Annotation, width: number): number {
-  if (annotation.type !== "note" && annotation.type !== "text") return 0;
-  const lines = sumBy(wrapAnnotationText(annotation, width), (paragraph) => paragraph.lines.length);
-  return lines * annotationFont.lineHeight + 2 * annotationPadding[annotation.type].top;
-}
-
 export const defaultAnnotationSize = {
   note: { width: 220, height: 110 },
   text: { width: 220, height: 22 },
@@ -36,8 +22,86 @@ export const defaultAnnotationSize = {
   image: { width: 320, height: 200 },
 } as const;
 
-/** Returns an annotation's set or default size, with the height increased to fit its text. */
+/** The width at which text that fits its content wraps, in ems. */
+export const maxTextEms = 36;
+
+export function annotationFontOf({ textSize = "small", shows }: Annotation): TextFont {
+  const font = textFonts[textSize];
+  // A legend's lines need space for its discs.
+  return shows === "steps" ? { ...font, lineHeight: Math.max(28, font.lineHeight) } : font;
+}
+
+/** Returns true for text that the user hasn't resized. Text without a size style wraps at the default width. */
+export function fitsContent({ type, textSize, shows, size = defaultAnnotationSize.text }: Annotation): boolean {
+  const { width, height } = defaultAnnotationSize.text;
+  return type === "text" && (textSize ?? shows) !== undefined && size.width === width && size.height === height;
+}
+
+function layOutAt(annotation: Annotation, width: number, font = annotationFontOf(annotation)): TextLayout {
+  const { type, text = "" } = annotation;
+  const { left, right } = annotationPadding[type];
+  return layoutText(text, font, width - left - right);
+}
+
+/** Returns the height that a note or text annotation needs for its text. */
+export function annotationTextHeight(annotation: Annotation, width: number): number {
+  return paddedHeight(annotation, layOutAt(annotation, width));
+}
+
+function paddedHeight({ type }: Annotation, { height }: TextLayout): number {
+  return type === "note" || type === "text" ? Math.ceil(height) + 2 * annotationPadding[type].top : 0;
+}
+
+interface Measured {
+  readonly layout: TextLayout;
+  readonly size: Size;
+}
+
+const measured = new WeakMap<Annotation, Measured>();
+
+function measure(annotation: Annotation): Measured {
+  return getOrCreate(measured, annotation, () => {
+    if (fitsContent(annotation)) {
+      const font = annotationFontOf(annotation);
+      const layout = layoutText(annotation.text || " ", font, maxTextEms * font.size, true);
+      return {
+        layout,
+        size: { width: Math.ceil(Math.max(font.size, layout.width)), height: Math.ceil(layout.height) },
+      };
+    }
+    const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
+    const layout = layOutAt(annotation, width);
+    return { layout, size: { width, height: Math.max(height, paddedHeight(annotation, layout)) } };
+  });
+}
+
+/** Returns the size of the content, or else the set or default size with the height increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {
-  const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
-  return { width, height: Math.max(height, annotationTextHeight(annotation, width)) };
+  return measure(annotation).size;
+}
+
+/**
+ * Lays out an annotation's text in a box. `scale` enlarges small text that has no table or code block, and the text
+ * then ends in an ellipsis if it outgrows the box.
+ */
+export function fitAnnotationText(
+  annotation: Annotation,
+  box: Size,
+  scale: number,
+): TextLayout & { readonly isTruncated?: boolean } {
+  const { layout, size } = measure(annotation);
+  const fontSize = textFonts.small.size * scale;
+  if (fontSize <= annotationFontOf(annotation).size || fitsContent(annotation) || layout.panels.length > 0)
+    return box.width === size.width ? layout : layOutAt(annotation, box.width);
+  const lineHeight = Math.max(textFonts.small.lineHeight, 1.15 * fontSize);
+  const enlarged = layOutAt(annotation, box.width, { size: fontSize, lineHeight });
+  const { top } = annotationPadding[annotation.type];
+  const shown = enlarged.lines.filter(({ y }, index) => index === 0 || top + y + lineHeight / 2 <= box.height);
+  const isTruncated = shown.length < enlarged.lines.length;
+  const lines = shown.map((line) => {
+    const text = truncateToWidth(`${line.runs.map((run) => run.text).join("")}…`, line, enlarged.width - line.indent);
+    const runs = isTruncated && line === shown.at(-1) ? [{ text, width: line.width }] : line.runs;
+    return { ...line, runs, y: line.y - top + top / scale };
+  });
+  return { ...enlarged, lines, isTruncated };
 }

@@ -4,7 +4,7 @@ import { charWidths } from "./char-widths.ts";
 export type FontWeight = 400 | 600;
 
 /** Safety factor for viewers that don't have Inter and fall back to a slightly wider font. */
-const safetyFactor = 1.03;
+export const safetyFactor = 1.03;
 
 /**
  * Fallback widths for characters that Inter lacks, in thousandths of an em, based on the wider common system fonts. The

@@ -62,11 +62,29 @@ export function wrapParagraph(
   widthOf: (line: number) => number,
   strategies: readonly SplitStrategy[] = breakPolicies.anywhere,
 ): readonly string[] {
-  const lines: string[] = [];
-  let line = "";
-  const fits = (more: string) => textWidth((line + more).trimEnd(), font.size, font.weight) <= widthOf(lines.length);
+  const fits: LineTest = (line, _, index) => textWidth(line, font.size, font.weight) <= widthOf(index);
+  return breakLines(text, fits, strategies).map((line) => line.text);
+}
+
+/** Returns true if a line fits. `start` is its offset in the paragraph. */
+type LineTest = (line: string, start: number, index: number) => boolean;
+
+interface Line {
+  readonly text: string;
+  readonly start: number;
+}
+
+export function breakLines(
+  text: string,
+  test: LineTest,
+  strategies: readonly SplitStrategy[] = breakPolicies.anywhere,
+): readonly Line[] {
+  const lines: Line[] = [];
+  let [line, start] = ["", 0];
+  const fits = (more: string) => test((line + more).trimEnd(), start, lines.length);
   const end = () => {
-    lines.push(line.trimEnd());
+    lines.push({ text: line.trimEnd(), start });
+    start += line.length;
     line = "";
   };
   const add = (piece: string, [split, ...rest]: readonly SplitStrategy[]): void => {

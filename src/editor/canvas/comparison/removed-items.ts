@@ -2,6 +2,7 @@ import type { Design, Position } from "#src/core/design/document.ts";
 import { overlaps } from "#src/core/design/geometry/box.ts";
 import { type Box, roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import type { CanvasComparison } from "#src/editor/ui-store/canvas-slices.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -54,7 +55,7 @@ export function layoutRemovedItems(
     if (!isRemoved(id)) return [];
     const free = findFreePosition(box, [...occupied.values(), ...noteBoxes]);
     noteBoxes.push(free);
-    return [{ id, name: text, kind: null, box: free }];
+    return [{ id, name: plainText(text), kind: null, box: free }];
   });
   const edges = [...earlier.edges.values()].filter(
     ({ id, source, target }) => isRemoved(id) && occupied.has(source) && occupied.has(target),

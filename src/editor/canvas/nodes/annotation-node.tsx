@@ -1,21 +1,24 @@
-import { type NodeProps, NodeResizer } from "@xyflow/react";
-import { memo, Suspense } from "react";
+import type { NodeProps } from "@xyflow/react";
+import { memo, type ReactNode, Suspense, useEffect, useMemo } from "react";
+import { annotationTextMarks, bodyMarks, leaderMark, textInkOf } from "#src/core/appearance/marks/annotation-marks.ts";
+import { canvasPalette } from "#src/core/appearance/palette.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
-import { resizeContainer } from "#src/core/design/commands/resize-container.ts";
 import type { Annotation } from "#src/core/design/document.ts";
-import { roundPoint } from "#src/core/design/geometry/box.ts";
+import { annotationFontOf, fitsContent, maxTextEms } from "#src/core/design/geometry/annotation-text.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
+import { openTableSource } from "#src/editor/shared/data-model/show-table.ts";
 import { useIsDimmed } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import styles from "../annotation.module.css";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
+import { Marks } from "../marks.tsx";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
 import { InlineTextEditor } from "../text/inline-text-editor.tsx";
+import { Resizer } from "./resizer.tsx";
 
 const LazyImage = lazyComponent(
   async () => (await import("../images/canvas-image.tsx")).CanvasImage,
@@ -23,18 +26,30 @@ const LazyImage = lazyComponent(
 );
 
 /** Renders a note, text, image, frame, or freehand drawing. Annotations don't affect the analysis. */
-export const AnnotationNode = memo(function AnnotationNode({ id, data, selected, width, height }: NodeProps<Flow>) {
-  const { canvas, session } = useCanvasTools();
+export const AnnotationNode = memo(function AnnotationNode({
+  id,
+  data,
+  selected,
+  width = 0,
+  height = 0,
+}: NodeProps<Flow>) {
   const isEditing = useCanvas((state) => state.renaming === id);
   const { record } = data;
-  const { type, text = "", colour: color, penWidth } = record;
+  const { type, text = "" } = record;
   const title = capitalize(annotationLabels[type]);
   const isDimmed = useIsDimmed(id);
-  const isReadOnly = useIsReadOnly();
+  // A node renders on every frame of a drag.
+  const picture = useMemo(() => {
+    if (record.type === "image") return null;
+    const box = { x: 0, y: 0, width, height };
+    const words = isEditing ? [] : annotationTextMarks(record, box, canvasPalette);
+    return <Marks marks={[...bodyMarks(record, box, canvasPalette), ...words]} />;
+  }, [record, width, height, isEditing]);
+  const description = useMemo(() => plainText(text), [text]);
   return (
     <>
       <span id={descriptionId(id)} hidden>
-        {text === "" ? title : `${title}: ${text}`}
+        {text === "" ? title : `${title}: ${description}`}
       </span>
       <EdgeAnchor className={styles["anchor"]} />
       <div
@@ -44,71 +59,58 @@ export const AnnotationNode = memo(function AnnotationNode({ id, data, selected,
           selected && styles["selected"],
           isDimmed && styles["aside"],
         )}
-        data-colour={color}
       >
-        {record.pinnedTo === undefined ? null : <LeaderLine note={id} node={record.pinnedTo} />}
-        {type === "frame" ? (
-          <svg className={styles["rim"]} aria-hidden="true">
-            <rect width={width ?? 0} height={height ?? 0} rx={4} />
-          </svg>
-        ) : null}
+        <svg className={styles["picture"]} aria-hidden="true">
+          {record.pinnedTo === undefined ? null : <LeaderLine note={record} node={record.pinnedTo} />}
+          {picture}
+        </svg>
         {type === "image" ? (
           <Suspense fallback={null}>
             <LazyImage record={record} />
           </Suspense>
         ) : null}
-        {type === "freehand" ? (
-          <svg className={styles["drawing"]} aria-hidden="true">
-            <path d={freehandPath(record)} strokeWidth={penWidth} />
-          </svg>
-        ) : isEditing ? (
-          <InlineTextEditor record={record} className={styles["editor"]} />
-        ) : type === "image" ? null : (
-          <span className={styles["words"]}>{withNoBreakNumbers(text)}</span>
-        )}
+        {isEditing && <SourceEditor record={record} />}
       </div>
-      {selected && type !== "freehand" && !isReadOnly ? (
-        <NodeResizer
-          minWidth={48}
-          minHeight={20}
-          keepAspectRatio={type === "image"}
-          handleClassName={styles["resizeHandle"] ?? ""}
-          lineClassName={styles["resizeLine"] ?? ""}
-          onResizeEnd={(_event, bounds) => {
-            const size = { width: Math.round(bounds.width), height: Math.round(bounds.height) };
-            const position = roundPoint(bounds);
-            session.runOrNotify(`Resize ${annotationLabels[type]}`, resizeContainer, { id, size, position });
-            canvas.sync();
-          }}
-        />
-      ) : null}
+      {selected && type !== "freehand" && <Resizer record={record} />}
     </>
   );
 });
 
 interface LeaderLineProps {
-  readonly note: string;
+  readonly note: Annotation;
   readonly node: string;
 }
 
 function LeaderLine({ note, node }: LeaderLineProps) {
   // Select the path as a string, so that the line doesn't rerender if the note and its node move together.
   const path = useCanvas(({ boxes }) => {
-    const [noteBox, nodeBox] = [boxes.get(note), boxes.get(node)];
+    const [noteBox, nodeBox] = [boxes.get(note.id), boxes.get(node)];
     const points = noteBox === undefined || nodeBox === undefined ? null : noteLeaderLine(noteBox, nodeBox);
     if (noteBox === undefined || points === null) return "";
     return points.map(({ x, y }, index) => `${index === 0 ? "M" : "L"}${x - noteBox.x} ${y - noteBox.y}`).join("");
   });
-  return path === "" ? null : (
-    <svg className={styles["stem"]} aria-hidden="true">
-      <path d={path} />
-    </svg>
-  );
+  return path === "" ? null : <Marks marks={[leaderMark(note, path, canvasPalette)]} />;
 }
 
-function freehandPath({ points = [] }: Annotation): string {
-  let path = "";
-  for (let index = 0; index + 1 < points.length; index += 2)
-    path += `${index === 0 ? "M" : "L"}${points[index]} ${points[index + 1]}`;
-  return path;
+/** Edits an annotation's Markdown in place. For a table that follows the design, it opens the table's source. */
+function SourceEditor({ record }: { readonly record: Annotation }): ReactNode {
+  const { canvas, session } = useCanvasTools();
+  useEffect(() => {
+    if (record.shows === undefined) return;
+    canvas.setState({ renaming: null });
+    openTableSource(session, record);
+  }, [canvas, session, record]);
+  if (record.shows !== undefined) return null;
+  const { size, lineHeight, isBold } = annotationFontOf(record);
+  const style = {
+    font: `${isBold ? 600 : 400} ${size}px/${lineHeight}px var(--font)`,
+    color: textInkOf(record, canvasPalette),
+    textAlign: record.align,
+    ...(fitsContent(record) && { width: "max-content", maxWidth: `${maxTextEms}em` }),
+  };
+  return (
+    <div className={styles["source"]} style={style} data-text={record.text}>
+      <InlineTextEditor record={record} className={styles["editor"]} />
+    </div>
+  );
 }

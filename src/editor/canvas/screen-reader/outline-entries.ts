@@ -1,9 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
@@ -24,7 +26,7 @@ export interface OutlineEntry {
  * change.
  */
 export function listOutlineEntries(whole: Design, boxes: ReadonlyMap<string, Box>): readonly OutlineEntry[] {
-  const { design, merged } = collapsedViewOf(whole);
+  const { design, merged } = collapsedViewOf(withLiveTables(whole, catalog));
   const childCounts = new Map<string, number>();
   for (const { parent } of whole.nodes.values()) {
     if (parent !== undefined) addTo(childCounts, parent, 1);
@@ -65,10 +67,12 @@ function describeAnnotation(
   const [from, to] = attachedIds.map((id) => (id === undefined ? "" : itemName(design, id)));
   const endpoints = [...(from ? [` from ${from}`] : []), ...(to ? [` to ${to}`] : [])].join("");
   const title = type === "arrow" && heads === "none" ? "Line" : capitalize(annotationLabels[type]);
-  return `${title}${location}${endpoints}${text === "" ? "" : `: ${text}`}`;
+  return `${title}${location}${endpoints}${text === "" ? "" : `: ${plainText(text)}`}`;
 }
 
 function itemName(design: Design, id: string): string {
   const item = design.annotations.get(id);
-  return item === undefined ? nameOf(design, id) : `${annotationLabels[item.type]} ${item.text ?? ""}`.trim();
+  return item === undefined
+    ? nameOf(design, id)
+    : `${annotationLabels[item.type]} ${plainText(item.text ?? "")}`.trim();
 }

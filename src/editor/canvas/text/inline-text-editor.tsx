@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
@@ -10,6 +10,7 @@ import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
+import { applyEdit, continueList, type TextEdit, toggleBold } from "./markdown-edits.ts";
 
 interface InlineTextEditorProps {
   readonly record: Annotation;
@@ -35,7 +36,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
     editId: id,
     onLeave() {
       const stored = session.store.getState().design.annotations.get(id);
-      const canBeEmpty = type === "frame" || type === "image" || (type === "note" && !wasEmpty);
+      const canBeEmpty = type === "note" ? !wasEmpty : type !== "text";
       if (stored !== undefined && (stored.text ?? "") === "" && !canBeEmpty)
         run(`Delete ${annotationLabels[type]}`, removeItems, { ids: [id] });
       canvas.setState({ renaming: null });
@@ -57,6 +58,12 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
       onKeyDown={(event) => {
         if (isComposing(event)) return;
         const isEnd = event.key === "Enter" && (event.ctrlKey || event.metaKey);
+        const edit = type === "note" || type === "text" ? editForKey(event) : null;
+        if (edit !== null) {
+          event.preventDefault();
+          event.stopPropagation();
+          applyEdit(event.currentTarget, edit);
+        }
         if (!isEnd && event.key !== "Escape") return;
         event.currentTarget.blur();
         // Don't focus a note that was deleted for being empty. The next note reuses its ID, so the pending focus
@@ -65,4 +72,15 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
       }}
     />
   );
+}
+
+function editForKey({
+  key,
+  ctrlKey,
+  metaKey,
+  shiftKey,
+  currentTarget,
+}: KeyboardEvent<HTMLTextAreaElement>): TextEdit | null {
+  if (ctrlKey || metaKey) return key.toLowerCase() === "b" ? toggleBold(currentTarget) : null;
+  return key === "Enter" && !shiftKey ? continueList(currentTarget) : null;
 }

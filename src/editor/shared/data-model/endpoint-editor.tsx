@@ -16,6 +16,7 @@ import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
 import { parseEndpoint } from "./parse-endpoint.ts";
 import { RecordList } from "./record-list.tsx";
+import { showTable } from "./show-table.ts";
 
 /** Edits the endpoints of one component, or all of the design's endpoints if `servedBy` is omitted. */
 export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JSX.Element {
@@ -45,6 +46,7 @@ export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JS
         hint: "Also takes EVENT or RPC and a name. Type any notes after the path.",
         onAdd: (text) => addEndpoint(session, text, servedBy),
       }}
+      onShow={() => showTable(session, { shows: "endpoints" })}
       onDelete={({ id, title }) => session.runOrNotify(`Delete ${title}`, removeEndpoint, { id })}
     />
   );

@@ -5,6 +5,7 @@ import type { Entity } from "#src/core/design/document.ts";
 import { toEntityRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { entityName } from "#src/core/design/names.ts";
+import { splitFields } from "#src/core/design/text/split-fields.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -12,8 +13,9 @@ import type { Session } from "#src/editor/session/session.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
-import { entityExample, parseEntity, splitFields } from "./parse-entity.ts";
+import { entityExample, parseEntity } from "./parse-entity.ts";
 import { RecordList } from "./record-list.tsx";
+import { showTable } from "./show-table.ts";
 
 /** Edits the entities in one store, or all of the design's entities if `store` is omitted. */
 export function EntityEditor({ store }: { readonly store?: string }): JSX.Element {
@@ -33,6 +35,7 @@ export function EntityEditor({ store }: { readonly store?: string }): JSX.Elemen
       isListed: store === undefined || entity.store === store,
       title: row.name,
       details: joinNonEmpty(details, " · "),
+      onShow: () => showTable(session, { shows: "entity", of: entity.id }),
       form: <EntityForm entity={entity} showsStore={hasStores || entity.store !== undefined} />,
     };
   });

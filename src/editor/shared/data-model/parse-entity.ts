@@ -1,4 +1,5 @@
 import type { Entity } from "#src/core/design/document.ts";
+import { splitFields } from "#src/core/design/text/split-fields.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
@@ -36,17 +37,4 @@ export function parseEntity(text: string): Result<Omit<Entity, "id" | "store">, 
 function toEntity(name: string, keys: readonly string[], fields: readonly string[]): Omit<Entity, "id" | "store"> {
   const key = keys.length > 1 ? `(${keys.join(", ")})` : keys[0];
   return { name, ...definedFields({ key }), ...(fields.length > 0 && { fields }) };
-}
-
-/** Splits at commas outside brackets, so that "price decimal(10, 2)" stays one field. */
-export function splitFields(text: string): readonly string[] {
-  const fields = [""];
-  let depth = 0;
-  for (const char of text) {
-    if ("([{<".includes(char)) depth += 1;
-    else if (")]}>".includes(char)) depth = Math.max(0, depth - 1);
-    if (char === "," && depth === 0) fields.push("");
-    else fields[fields.length - 1] += char;
-  }
-  return fields.map((field) => field.trim()).filter((field) => field !== "");
 }

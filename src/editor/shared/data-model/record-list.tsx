@@ -1,7 +1,8 @@
-import { ChevronRight, Trash2 } from "lucide-react";
-import { type JSX, type ReactNode, type Ref, type SubmitEvent, useRef, useState } from "react";
+import { ChevronRight, Table2, Trash2 } from "lucide-react";
+import { type JSX, type ReactNode, type Ref, type SubmitEvent, useEffect, useRef, useState } from "react";
 import type { Result } from "#src/core/util/result.ts";
-import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import fieldStyles from "#src/editor/widgets/fields/field.module.css";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -10,6 +11,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./data-model.module.css";
+import { requestedRecordSlice } from "./show-table.ts";
 import { type RecordNoun, useAddFieldDraft } from "./use-add-field-draft.ts";
 
 interface RecordRow {
@@ -22,6 +24,8 @@ interface RecordRow {
   readonly inlineField?: ReactNode;
   /** The fields to show while the row is open. */
   readonly form: ReactNode;
+  /** Shows the record on the canvas. */
+  readonly onShow?: () => void;
 }
 
 interface RecordListProps {
@@ -29,13 +33,22 @@ interface RecordListProps {
   readonly rows: readonly RecordRow[];
   readonly addField: Omit<AddFieldProps, "ref">;
   readonly onDelete: (row: RecordRow) => void;
+  /** Shows all records on the canvas. */
+  readonly onShow?: () => void;
 }
 
 /** A list of folded records, followed by a field that adds one. One record is open at a time. */
-export function RecordList({ label, rows, addField, onDelete }: RecordListProps): JSX.Element {
+export function RecordList({ label, rows, addField, onDelete, onShow }: RecordListProps): JSX.Element {
   const isReadOnly = useIsReadOnly();
   const [openId, setOpenId] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
+  const session = useSessionCommands();
+  const requested = useUi(requestedRecordSlice, (id) => rows.find((row) => row.id === id)?.id);
+  useEffect(() => {
+    if (requested === undefined) return;
+    setOpenId(requested);
+    uiStore(session).set(requestedRecordSlice, undefined);
+  }, [session, requested]);
   const listed = rows.filter(({ id, isListed }) => isListed || id === openId);
   return (
     <div className={styles["editor"]}>
@@ -52,6 +65,14 @@ export function RecordList({ label, rows, addField, onDelete }: RecordListProps)
                 <ChevronRight size={14} />
                 <bdi translate="no">{row.title}</bdi>
               </button>
+              {!isReadOnly && row.onShow && (
+                <IconButton
+                  size="small"
+                  label={`Show on canvas: ${row.title}`}
+                  icon={<Table2 />}
+                  onClick={row.onShow}
+                />
+              )}
               {!isReadOnly && (
                 <IconButton
                   size="small"
@@ -77,6 +98,11 @@ export function RecordList({ label, rows, addField, onDelete }: RecordListProps)
         </ul>
       )}
       {!isReadOnly && <AddField {...addField} ref={input} />}
+      {!isReadOnly && onShow && listed.length > 0 && (
+        <Button size="small" icon={<Table2 size={14} />} onClick={onShow}>
+          Show on canvas
+        </Button>
+      )}
     </div>
   );
 }

@@ -1,0 +1,117 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
+import {
+  layoutText,
+  type TextLayout,
+  type TextLine,
+  type TextPanel,
+  textFonts,
+} from "#src/core/design/geometry/layout-text.ts";
+import { safetyFactor } from "#src/core/design/geometry/text-width.ts";
+import { codeFont, type Run } from "#src/core/design/geometry/wrap-spans.ts";
+import type { Style } from "#src/core/design/style/style.ts";
+import type { DiagramPalette } from "../palette.ts";
+import { type Mark, mark } from "./mark.ts";
+import { stepMarks } from "./step-marks.ts";
+
+interface TextOptions {
+  readonly textSize?: Style["textSize"];
+  /** By default, each paragraph follows its writing direction. */
+  readonly align?: Style["align"];
+  readonly ink: string;
+  /** The fill of table headers. */
+  readonly tint?: string | undefined;
+  /** Centers the text vertically. */
+  readonly isCentered?: boolean;
+  /** Draws list numbers like the step numbers on connections. */
+  readonly hasSteps?: boolean;
+}
+
+/** Draws Markdown text, wrapped to the width of a box. */
+export function textMarks(markdown: string, box: Box, options: TextOptions, palette: DiagramPalette): Mark[] {
+  return layoutMarks(layoutText(markdown, textFonts[options.textSize ?? "small"], box.width), box, options, palette);
+}
+
+export function layoutMarks(layout: TextLayout, box: Box, options: TextOptions, palette: DiagramPalette): Mark[] {
+  const area = options.isCentered ? { ...box, y: box.y + (box.height - layout.height) / 2 } : box;
+  return [
+    ...layout.panels.flatMap((panel) => panelMarks(panel, area, options.tint ?? palette.greyFill, palette)),
+    ...layout.lines.flatMap((line) => lineMarks(line, area, options, palette)),
+  ];
+}
+
+function codeBackground(box: Box, palette: DiagramPalette): Mark {
+  return mark("rect", { ...box, rx: 4, fill: palette.ink, fillOpacity: 0.07 });
+}
+
+function panelMarks({ rowEnds, ...panel }: TextPanel, area: Box, tint: string, palette: DiagramPalette): Mark[] {
+  const box = { ...panel, x: area.x + panel.x, y: area.y + panel.y };
+  const [headerEnd] = rowEnds;
+  if (headerEnd === undefined) return [codeBackground(box, palette)];
+  const rules = rowEnds.slice(0, -1).map((end) => area.y + end);
+  return [
+    mark("rect", { ...box, rx: 8, fill: palette.panel }),
+    mark("rect", { ...box, rx: 8, height: headerEnd - panel.y, fill: tint }),
+    // Squares the header's lower corners.
+    ...rules.slice(0, 1).map((y) => mark("rect", { ...box, y: y - 8, height: 8, fill: tint })),
+    ...rules.map((y) => mark("rect", { ...box, y, height: 1, fill: palette.track })),
+    mark("rect", { ...box, rx: 8, fill: "none", stroke: palette.containerLine }),
+  ];
+}
+
+const alignments = { left: 0, center: 0.5, right: 1 } as const;
+const anchors = [undefined, "middle", "end"] as const;
+
+function lineMarks(line: TextLine, area: Box, options: TextOptions, palette: DiagramPalette): Mark[] {
+  const { cell, size, indent, isRightToLeft } = line;
+  const fraction = alignments[(cell ?? options).align ?? (isRightToLeft ? "right" : "left")];
+  const width = line.width / safetyFactor;
+  const space = (cell?.width ?? area.width - indent) - width;
+  const left = area.x + (isRightToLeft && !cell ? 0 : indent) + fraction * space;
+  const middle = area.y + line.y;
+  const fill = cell ? palette[cell.isMuted ? "muted" : "ink"] : options.ink;
+  const text = { x: left + fraction * width, y: middle + 0.35 * size, fontSize: size, fill };
+  const marks = markerMarks(line, isRightToLeft ? left + width : left);
+  if (isRightToLeft) {
+    // Only the renderer can order text of mixed directions, so the line is one element.
+    const spans = line.runs.map((run) =>
+      run.isBold || run.isCode ? mark("tspan", fontOf(run, size), run.text) : run.text,
+    );
+    return [...marks, mark("text", { ...text, textAnchor: anchors[2 - 2 * fraction], direction: "rtl" }, ...spans)];
+  }
+  let x = left;
+  for (const run of line.runs) {
+    const box = { x, y: middle - 0.6 * size, width: run.width / safetyFactor, height: 1.2 * size };
+    if (run.isCode && !cell) marks.push(codeBackground(box, palette));
+    marks.push(runMark(run, { ...text, x: x + fraction * box.width }, fraction));
+    x += box.width;
+  }
+  return marks;
+
+  function markerMarks({ marker }: TextLine, edge: number): Mark[] {
+    if (marker === undefined) return [];
+    const outward = isRightToLeft ? 1 : -1;
+    if (options.hasSteps)
+      return [...stepMarks({ x: edge + outward * (indent / 2 + 3), y: middle }, marker.slice(0, -1), palette)];
+    const direction = isRightToLeft ? "rtl" : undefined;
+    return [mark("text", { ...text, x: edge + outward * 0.55 * size, textAnchor: "end", direction }, marker)];
+  }
+}
+
+function fontOf({ isCode, isBold }: Run, size: number): Mark["attributes"] {
+  const fontWeight = isBold ? 600 : undefined;
+  return isCode ? { fontWeight, fontFamily: codeFont.family, fontSize: size * codeFont.scale } : { fontWeight };
+}
+
+function runMark(run: Run, text: Readonly<Record<"x" | "y" | "fontSize", number>>, fraction: number): Mark {
+  const inset = run.isCode ? codeFont.padding * text.fontSize * (1 - 2 * fraction) : 0;
+  const attributes = {
+    ...text,
+    ...fontOf(run, text.fontSize),
+    x: text.x + inset,
+    textAnchor: anchors[2 * fraction],
+    // No italic font is bundled, and the PNG and PDF renderers don't synthesize one.
+    transform: run.isItalic ? `matrix(1 0 -0.18 1 ${(0.18 * text.y).toFixed(2)} 0)` : undefined,
+  };
+  // SVG drops leading, trailing, and repeated spaces.
+  return mark("text", attributes, run.text.replace(/^ | (?= |$)/g, "\u00a0"));
+}
