@@ -6,7 +6,7 @@ import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
-import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
+import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { withLayout } from "#src/io/with-layout.ts";
@@ -29,7 +29,13 @@ function focusOptions(design: Design, report: RoutingReport, focus: Focus): Pick
 
 /** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */
 export function drawDesign(design: Design, options: DrawOptions, withSource: boolean): string {
-  const { theme = "light", background = "canvas", title = false, legend = false, allNumbers = false } = options;
+  const {
+    theme = "light",
+    background = defaultBackground(theme),
+    title = false,
+    legend = false,
+    allNumbers = false,
+  } = options;
   if (!imageThemes.includes(theme)) throwInvalidValue("theme", `is ${theme}`, '"light" or "dark"');
   if (!imageBackgrounds.includes(background))
     throwInvalidValue("background", `is ${background}`, '"canvas", "white", or "transparent"');

@@ -139,7 +139,7 @@ export interface PlanOptions {
 export interface DrawOptions extends Circumstances {
   /** Default "light". */
   readonly theme?: "light" | "dark";
-  /** Default "canvas", which is the theme's canvas color. */
+  /** Default "white", or "canvas" in the dark theme. "canvas" is the theme's canvas color. */
   readonly background?: "canvas" | "white" | "transparent";
   /** Text above the diagram, or true for the design's name. */
   readonly title?: string | boolean;

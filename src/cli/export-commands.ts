@@ -28,10 +28,14 @@ export function addExportCommands(root: Command): void {
     .command("render")
     .description("render a design as an image")
     .argument("<file>", `design file, ${importedInput}`)
-    .requiredOption("--out <file>", "output file: .svg, .png, or - for SVG on standard output")
+    .requiredOption("--out <file>", "output file: .svg, .png, .pdf, or - for SVG on standard output")
     .addOption(loadOption())
     .addOption(new Option("--theme <theme>", "color theme").choices(imageThemes).default("light"))
-    .addOption(new Option("--background <color>", "background color").choices(imageBackgrounds).default("canvas"))
+    .addOption(
+      new Option("--background <color>", "background color (default: white, or canvas if dark)").choices(
+        imageBackgrounds,
+      ),
+    )
     .option("--title [text]", "add a title (default text: the design's name)")
     .option("--focus <name>", "draw only a component and its neighbors, or one journey (name or ID)")
     .addOption(

@@ -6,6 +6,7 @@ import { embedInPng } from "#src/io/png-design.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
+import { writeImagePdf } from "./render/pdf.ts";
 import { writePng } from "./render/png.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
 
@@ -19,7 +20,7 @@ export async function render(
   file: string,
   options: RenderOptions & ImportFlags & { readonly out: string; readonly force?: boolean },
 ): Promise<void> {
-  const extension = requireExtension(options.out, [".svg", ".png"]);
+  const extension = requireExtension(options.out, [".svg", ".png", ".pdf"]);
   writeOutput(
     options.out,
     await withDesign(file, options, (design) => renderImage(design, extension, options)),
@@ -27,14 +28,15 @@ export async function render(
   );
 }
 
-/** Renders the diagram as an SVG or PNG with the design embedded. */
+/** Renders the diagram as an SVG or PNG with the design embedded, or as a one-page PDF. */
 export async function renderImage(
   design: Design,
-  extension: ".svg" | ".png",
+  extension: ".svg" | ".png" | ".pdf",
   options: RenderOptions = {},
 ): Promise<string | Uint8Array> {
   const { scale = "2", font, withoutFont = false } = options;
   const svg = drawDesign(design, options, extension === ".svg");
+  if (extension === ".pdf") return writeImagePdf(svg, font);
   if (extension === ".png") return embedInPng(await writePng(svg, Number(scale), font), printDesignFile(design));
   return withoutFont ? svg : embedFont(svg);
 }

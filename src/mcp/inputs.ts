@@ -90,7 +90,11 @@ export const inputs = {
   instances: { type: "integer", description: "Number of the component's instances in the test" },
   source: { type: "string", description: "Path to a file or folder to import and save, instead of design" },
   theme: { type: "string", enum: imageThemes, description: "Color theme of the image (default: light)" },
-  background: { type: "string", enum: imageBackgrounds, description: "Background of the image (default: canvas)" },
+  background: {
+    type: "string",
+    enum: imageBackgrounds,
+    description: "Background of the image (default: white, or canvas if dark)",
+  },
   title: {
     anyOf: [{ type: "string" }, { type: "boolean" }],
     description: "Title of the image, or true for the design's name",

@@ -7,13 +7,14 @@ import { findSupportedCharsInFile, listSystemFonts } from "./system-fonts.ts";
 
 /**
  * Bundled static fonts, not subsetted. The build inlines them as TrueType data URLs. DejaVu Sans covers Arabic,
- * Hebrew, and "…", which matters because each line of diagram text uses a single font.
+ * Hebrew, and "…", which matters because each line of diagram text uses a single font. DejaVu Sans Mono is for code.
  */
 const loadBundledFonts = () =>
   Promise.all([
     import("inter-ui/web/Inter-Regular.woff2?inline"),
     import("inter-ui/web/Inter-SemiBold.woff2?inline"),
     import("dejavu-fonts-ttf/ttf/DejaVuSans.ttf?inline"),
+    import("dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf?inline"),
   ]);
 
 const maxListedChars = 10;

@@ -22,13 +22,29 @@ interface PdfOptions {
   readonly fonts?: readonly string[] | undefined;
 }
 
-/** Renders a document as a reproducible, tagged PDF. The compiler can access only the files passed to it. */
+/** Renders a document as a reproducible, tagged PDF. */
 export async function writePdf(
   document: ReportDocument,
   { paper = defaultPaperSize, fonts }: PdfOptions = {},
 ): Promise<Uint8Array> {
-  const builder = new (await typst())();
   const { source, files } = writeTypst(document, paper);
+  return compile(source, files, fonts);
+}
+
+/** Renders an SVG as a vector PDF with one page of the same size. */
+export function writeImagePdf(svg: string, fonts: PdfOptions["fonts"]): Promise<Uint8Array> {
+  const source =
+    '#set document(date: none)\n#set page(width: auto, height: auto, margin: 0pt, fill: none)\n#image("diagram.svg")';
+  return compile(source, new Map([["diagram.svg", svg]]), fonts);
+}
+
+/** The compiler can access only the files passed to it. */
+async function compile(
+  source: string,
+  files: ReadonlyMap<string, string>,
+  fonts: PdfOptions["fonts"],
+): Promise<Uint8Array> {
+  const builder = new (await typst())();
   builder.set_dummy_access_model();
   for (const font of await loadFontsFor([source, ...files.values()].join(""), fonts)) await builder.add_raw_font(font);
   const compiler = await builder.build();

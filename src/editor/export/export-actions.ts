@@ -60,7 +60,13 @@ export function exportActions(session: Session): readonly Action[] {
   return [
     shareAction("best", "Share", ["export", "send", "authors", "goals"]),
     shareAction("link", "Share link", ["address", "URL", "embed"]),
-    shareAction("picture", "Image export options", ["image theme", "background", "transparent", "legend"]),
+    shareAction("picture", "Image export options", [
+      "image theme",
+      "background",
+      "transparent",
+      "legend",
+      "selection only",
+    ]),
     shareAction("tools", "Export to another tool", [
       "mermaid",
       "draw.io",
@@ -130,6 +136,14 @@ export function exportActions(session: Session): readonly Action[] {
       keywords: ["export", "image", "retina", "2x", "large"],
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.downloadPng(session, 2)),
+    },
+    {
+      id: "export-pdf",
+      name: "Export diagram as PDF",
+      group: "design",
+      keywords: ["print", "vector"],
+      disabledReason: requireContent,
+      run: () => void run((exporters) => exporters.printDiagram(session)),
     },
     {
       id: "export-page",

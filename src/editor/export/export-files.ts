@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
@@ -21,22 +22,44 @@ import { table } from "#src/io/report/document.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { writeFragment } from "#src/io/report/write-html.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
+import { defaultBackground } from "#src/io/svg/image-options.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { exportFileName, openSequence } from "./export-sequence.ts";
+import { printImage } from "./print-image.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
+import { selectedPart } from "./selected-part.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
 
 type State = Pick<SessionState, "design" | "report" | "metricsVisibility">;
 
-export async function downloadSvg(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
+/** Returns the selected items as the canvas shows them, or null if nothing is selected. */
+export function selectionOf(session: Session): Design | null {
+  const { design, selectedNodes } = session.store.getState();
+  return selectedPart(uiStore(session).get(focusSlice)?.design ?? design, selectedNodes);
+}
+
+export async function printDiagram(
+  session: Session,
+  sequence = openSequence(session),
+  selection: Design | null = null,
+): Promise<ExportMessage> {
+  await printImage(renderSession(session, sequence, selection));
+  return "";
+}
+
+export async function downloadSvg(
+  session: Session,
+  sequence = openSequence(session),
+  selection: Design | null = null,
+): Promise<ExportMessage> {
   download(
     exportFileName(session, sequence, "svg"),
-    await embedFont(renderSession(session, sequence)),
+    await embedFont(renderSession(session, sequence, selection)),
     "image/svg+xml",
   );
   return "";
@@ -46,11 +69,13 @@ export async function downloadPng(
   session: Session,
   scale: number,
   sequence = openSequence(session),
+  selection: Design | null = null,
 ): Promise<ExportMessage> {
   const { design } = session.store.getState();
-  const image = await rasterize(renderSession(session, sequence), scale);
-  // Embed the design so that the PNG can be imported again.
-  const bytes = embedInPng(new Uint8Array(await image.png.arrayBuffer()), printDesignFile(withStoredProducts(design)));
+  const image = await rasterize(renderSession(session, sequence, selection), scale);
+  const png = new Uint8Array(await image.png.arrayBuffer());
+  // The embedded design lets the PNG be imported again, but would reveal what a selection leaves out.
+  const bytes = selection === null ? embedInPng(png, printDesignFile(withStoredProducts(design))) : png;
   download(exportFileName(session, sequence, "png"), new Blob([new Uint8Array(bytes)], { type: "image/png" }));
   return describeDownscale(image, scale);
 }
@@ -105,17 +130,23 @@ export function copyTextAndHtml(text: string | Promise<string>, html: string | P
   ]);
 }
 
-export async function copyPng(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
-  const rendering = rasterize(renderSession(session, sequence), 2);
+export async function copyPng(
+  session: Session,
+  sequence = openSequence(session),
+  selection = sequence ? null : selectionOf(session),
+): Promise<ExportMessage> {
+  const rendering = rasterize(renderSession(session, sequence, selection), 2);
   // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
   await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
-  return `Copied the image. ${describeDownscale(await rendering, 2)}`.trim();
+  return `Copied the ${selection ? "selection as an " : ""}image. ${describeDownscale(await rendering, 2)}`.trim();
 }
 
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
 export async function copySvg(session: Session): Promise<ExportMessage> {
-  await requireClipboard().writeText(renderSession(session, openSequence(session)));
-  return "Copied the diagram as SVG.";
+  const sequence = openSequence(session);
+  const selection = sequence ? null : selectionOf(session);
+  await requireClipboard().writeText(renderSession(session, sequence, selection));
+  return `Copied the ${selection ? "selection" : "diagram"} as SVG.`;
 }
 
 /** Renders a sequence, or else the diagram with the metrics, journey, and focus that the canvas shows. */
@@ -125,9 +156,10 @@ export function renderDiagramSvg(
   image: ImagePreferences,
   focus: FocusView | null,
   sequence: JourneySequence | null,
+  selection: Design | null,
 ): string {
   const { design, report } = state;
-  const { theme, background, hasTitle, hasLegend, hasJourney } = image;
+  const { theme, background = defaultBackground(theme), hasTitle, hasLegend, hasJourney } = image;
   if (sequence !== null) {
     const showMetrics =
       shouldShowMetrics(state) && report?.journeys.some(({ flow }) => flow?.sequence === sequence) === true;
@@ -148,18 +180,19 @@ export function renderDiagramSvg(
     title: hasTitle ? design.name : "",
     hasLegend,
     hasAllNumbers: showAllNumbers.isOn(),
-    focus,
+    focus: selection ? null : focus,
+    selection,
     journey:
       highlight === null || path === null
         ? null
         : { name: journeyName(design, highlight.journeyId), isWrite: highlight.isWrite, path },
     logos: shownLogos(),
-    withSource: true,
+    withSource: selection === null,
     isSketch: !shouldShowMetrics(state),
   });
 }
 
-function renderSession(session: Session, sequence: JourneySequence | null): string {
+function renderSession(session: Session, sequence: JourneySequence | null, selection: Design | null): string {
   const highlight = uiStore(session).get(journeyHighlightSlice);
   return renderDiagramSvg(
     session.store.getState(),
@@ -167,6 +200,7 @@ function renderSession(session: Session, sequence: JourneySequence | null): stri
     preferences.getState().image,
     uiStore(session).get(focusSlice),
     sequence,
+    selection,
   );
 }
 

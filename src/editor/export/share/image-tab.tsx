@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -11,9 +11,10 @@ import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
-import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
-import { copyForGitHub, copyPng, downloadPng, downloadSvg } from "../export-files.ts";
+import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
+import { copyForGitHub, copyPng, downloadPng, downloadSvg, printDiagram } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
+import { selectedPart } from "../selected-part.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
@@ -36,6 +37,10 @@ export function ImageTab() {
   const [view, setView] = useState(useUi(isSequenceOpenSlice) ? "sequence" : "diagram");
   const selected = useSession(() => selectedSequence(session));
   const sequence = view === "sequence" ? selected : null;
+  const selectedIds = useSession((state) => state.selectedNodes);
+  const part = useMemo(() => selectedPart(focus?.design ?? design, selectedIds), [focus, design, selectedIds]);
+  const [isSelectionOnly, setIsSelectionOnly] = useState(false);
+  const selection = isSelectionOnly && sequence === null ? part : null;
   return (
     <>
       {selected !== null && (
@@ -50,6 +55,7 @@ export function ImageTab() {
         highlight={highlight}
         focus={focus}
         sequence={sequence}
+        selection={selection}
       />
       <div className={styles["imageOptions"]}>
         <div>
@@ -65,12 +71,15 @@ export function ImageTab() {
           <span aria-hidden="true">Background</span>
           <SegmentedControl
             label="Background"
-            value={image.background}
+            value={image.background ?? defaultBackground(image.theme)}
             options={backgrounds}
             onChange={(background) => setImagePreferences({ background })}
           />
         </div>
         <div className={styles["switches"]}>
+          {sequence === null && part !== null && (
+            <SwitchField label="Selection only" checked={isSelectionOnly} onChange={setIsSelectionOnly} />
+          )}
           <SwitchField
             label="Title"
             checked={image.hasTitle}
@@ -96,15 +105,20 @@ export function ImageTab() {
         </div>
       </div>
       <ShareButtons
-        note="Downloaded images embed the whole design, so you can import them. Copied images don't."
+        note={
+          selection
+            ? "An image of a selection doesn't embed the design."
+            : "Downloaded images embed the whole design, so you can import them. Copied images don't."
+        }
         handlers={{
           ...(sequence !== null && {
             "Copy Mermaid": () => copyForGitHub(session, sequence),
             "Download .mmd": () => downloadMermaidSequence(session, sequence),
           }),
-          "Download SVG": () => downloadSvg(session, sequence),
-          "Download PNG": () => downloadPng(session, 2, sequence),
-          "Copy image": () => copyPng(session, sequence),
+          "Save as PDF": () => printDiagram(session, sequence, selection),
+          "Download SVG": () => downloadSvg(session, sequence, selection),
+          "Download PNG": () => downloadPng(session, 2, sequence, selection),
+          "Copy image": () => copyPng(session, sequence, selection),
         }}
       />
     </>

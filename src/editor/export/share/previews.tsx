@@ -9,6 +9,7 @@ import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-s
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
+import { defaultBackground } from "#src/io/svg/image-options.ts";
 import { renderDiagramSvg } from "../export-files.ts";
 import styles from "./share.module.css";
 
@@ -21,6 +22,7 @@ interface DiagramPreviewProps {
   readonly highlight?: JourneyHighlight | null;
   readonly focus?: FocusView | null;
   readonly sequence?: JourneySequence | null;
+  readonly selection?: Design | null;
   readonly withVerdict?: boolean;
 }
 
@@ -31,11 +33,12 @@ export function DiagramPreview(props: DiagramPreviewProps) {
     highlight = null,
     focus = null,
     sequence = null,
+    selection = null,
     withVerdict = false,
   } = props;
   const report = useSession((state) => state.report);
   const visibility = useSession((state) => state.metricsVisibility);
-  const { size } = (focus?.design ?? design).nodes;
+  const { size } = (selection ?? focus?.design ?? design).nodes;
   const canPreview = sequence !== null || size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(
@@ -46,15 +49,16 @@ export function DiagramPreview(props: DiagramPreviewProps) {
           image,
           canPreview ? focus : null,
           sequence,
+          canPreview ? selection : null,
         ),
-      [design, canPreview, report, visibility, highlight, image, focus, sequence],
+      [design, canPreview, report, visibility, highlight, image, focus, sequence, selection],
     ),
   );
   return (
     <figure
       className={styles["preview"]}
       data-theme={image.background === "white" ? "light" : image.theme}
-      data-background={image.background}
+      data-background={image.background ?? defaultBackground(image.theme)}
     >
       {withVerdict && (
         <figcaption>
