@@ -7,6 +7,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { writeDrawio } from "#src/io/formats/drawio/write.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { exportTestDesigns, hostileDesign, hostileNames, reportOf } from "#tests/support/io/sample-designs.ts";
 import { awkwardNames, designNamed, sequenceOf, sequenceTestDesigns } from "#tests/support/sequences.ts";
 import { provideBrowser } from "../support/browser.mjs";
@@ -33,6 +34,13 @@ declare const mxUtils: { parseXml(text: string): XMLDocument };
 declare const mxCodec: new (
   document: XMLDocument,
 ) => { decode(node: Element | null): { cells: Record<string, MxCell> } };
+
+declare const mxGraph: new (
+  container: Element,
+  model: object,
+) => {
+  view: { getState(cell: MxCell): { shape: { node: Element } } };
+};
 
 const browser = await chromium.launch({ executablePath: await provideBrowser() });
 afterAll(() => browser.close());
@@ -91,7 +99,7 @@ test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection"
         const idOf = (cell: MxCell | null) => recordOf(cell).id;
         // draw.io parses a tooltip as HTML.
         const hasTextTooltip = ({ value }: MxCell) => /^[^<]+$/.test(value.getAttribute("tooltip") ?? "");
-        const shown = cells.filter((cell) => (cell.edge || recordOf(cell).kind) && hasTextTooltip(cell));
+        const shown = cells.filter((cell) => (recordOf(cell).source || recordOf(cell).kind) && hasTextTooltip(cell));
         return shown.map((cell) =>
           cell.edge ? `${idOf(cell.source)} -> ${idOf(cell.target)}` : `${idOf(cell)} in ${idOf(cell.parent)}`,
         );
@@ -104,4 +112,29 @@ test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection"
     ];
     expect.soft(decoded.sort(), design.name).toEqual(expected.sort());
   }
+});
+
+test("mxGraph draws the exported styles", async () => {
+  await page.evaluate(() => Object.assign(window, { mxLoadResources: false, mxLoadStylesheets: false }));
+  await page.addScriptTag({ path: require.resolve("mxgraph/javascript/mxClient.min.js") });
+  const drawn = await page.evaluate(
+    (text) => {
+      const xml = mxUtils.parseXml(text);
+      const model = new mxCodec(xml).decode(xml.querySelector("mxGraphModel"));
+      const { view } = new mxGraph(document.body.appendChild(document.createElement("div")), model);
+      const cells = Object.values(model.cells).filter(({ vertex, edge }) => vertex || edge);
+      return Object.fromEntries(
+        cells.map((cell) => [
+          JSON.parse(cell.value.getAttribute("plimsoll") ?? "").id,
+          view.getState(cell).shape.node.outerHTML,
+        ]),
+      );
+    },
+    writeDrawio({ design: whiteboardDesign(), report: null }),
+  );
+  expect(drawn["save"]).toMatch(/ Q [^>]*stroke="#b8173a"[^>]*stroke-dasharray/);
+  expect(drawn["order"].match(/ Z"[^>]*stroke-width="3.5"/g)).toHaveLength(2);
+  expect(drawn["done"]).toMatch(/<ellipse [^>]*stroke-dasharray/);
+  expect(drawn["vpc"]).toContain('fill="#dcf3e2"');
+  expect(drawn["loose"]).toContain('d="M 0 220 L');
 });

@@ -2,6 +2,7 @@ import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation, Decision, Requirements, Scenario, Table } from "#src/core/design/document.ts";
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { describePrices } from "#src/core/metrics/cost-text.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -84,7 +85,7 @@ function recordChanges<Item extends { readonly id: string }>(
 const maxChars = 48;
 
 function noteName({ type, text = "" }: Annotation): string {
-  const normalized = text.replace(/\s+/g, " ").trim();
+  const normalized = plainText(text).replace(/\s+/g, " ").trim();
   const title = capitalize(annotationLabels[type]);
   if (normalized === "") return title;
   return `${title} “${normalized.length > maxChars ? `${normalized.slice(0, maxChars).trimEnd()}…` : normalized}”`;

@@ -15,12 +15,14 @@ import { resizeContainer } from "./commands/resize-container.ts";
 import { reconnectEdge } from "./commands/rewire-commands.ts";
 import { addScenario } from "./commands/scenario-commands.ts";
 import { setEdgeSetting, setSetting } from "./commands/setting-commands.ts";
+import { setStyle } from "./commands/style-commands.ts";
 import type { Design, Problem } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import { printDesignFile } from "./file/print-design-file.ts";
 import { readDesignFile } from "./file/read-design-file.ts";
 import { copyFragment } from "./fragment.ts";
 import { nextId } from "./ids.ts";
+import { styleValues } from "./style/style.ts";
 
 /** Random numbers that deterministically select a command and its arguments. */
 interface Step {
@@ -80,6 +82,17 @@ const commandRunners: Readonly<Record<string, CommandRunner>> = {
   reorder: (current, _firstId, _secondId, edge, { value }) => reorderEdge(current, { id: edge, index: value % 3 }),
   changeKind: (current, firstId, _secondId, _edge, { value }) =>
     changeKind(current, { id: firstId, kind: kinds.allKinds()[value % 6] ?? "cache", kinds }),
+  setStyle: (current, firstId, _secondId, edge, { value }) => {
+    const entries = Object.entries(styleValues).map(([key, values]) => [
+      key,
+      values[value % (values.length + 1)] ?? null,
+    ]);
+    return setStyle(current, {
+      ids: [firstId, edge].filter((id) => !/^no-?(?:where|edge)$/.test(id)),
+      style: Object.fromEntries(entries),
+      kinds,
+    });
+  },
   removeNode: (current, firstId) => removeItems(current, { ids: [firstId] }),
   liftOut: (current, firstId, _secondId, edge) => removeItems(current, { ids: [firstId, edge], children: "lift" }),
   removeEdge: (current, _firstId, _secondId, edge) => removeItems(current, { ids: [edge] }),

@@ -1,4 +1,5 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 
 /**
@@ -15,7 +16,7 @@ export function addDetails(name: string, details: string, record: object, separa
 }
 
 /** Undoes `addDetails`. `hasEditedDetails` is true if the user changed the text in brackets. */
-export function removeDetails(label: string, stored: unknown) {
+function removeDetails(label: string, stored: unknown) {
   const unchanged = { name: label, record: stored, hasEditedDetails: false };
   if (!isPlainRecord(stored)) return unchanged;
   const { exportedDetails, ...record } = stored;
@@ -29,4 +30,15 @@ export function removeDetails(label: string, stored: unknown) {
   // The user might have deleted the details from a name that has its own brackets.
   const hasEditedDetails = open >= 0 && label.trim() !== record["name"];
   return { name: hasEditedDetails ? label.slice(0, open).trimEnd() : label, record, hasEditedDetails };
+}
+
+/** Takes a connection's step number and a component's description out of its label, and then the details. */
+export function readLabel(label: string, stored: unknown): ReturnType<typeof removeDetails> {
+  if (!isPlainRecord(stored)) return removeDetails(label, stored);
+  const { exportedStep, description, ...record } = stored;
+  if (typeof exportedStep === "string") return removeDetails(label.replace(exportedStep, "").trim(), record);
+  if (description === undefined) return removeDetails(label, record);
+  const [head = "", ...paragraphs] = label.split("\n\n");
+  const edited = paragraphs.join("\n\n").slice(0, limits.textFieldLength);
+  return removeDetails(head, edited === "" ? record : { ...record, description: edited });
 }

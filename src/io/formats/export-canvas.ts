@@ -1,87 +1,102 @@
-import { kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import { palettes, swatchOf } from "#src/core/appearance/palette.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { attachedItemId } from "#src/core/design/annotations.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
+import { without } from "#src/core/design/commands/command-result.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { keyBy } from "#src/core/util/collections.ts";
+import { type StyledItem, styleValueOf } from "#src/core/design/style/item-style.ts";
+import { definedFields, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { addDetails } from "./bracketed-details.ts";
-import { buildOutline, type ShapeClass } from "./export-outline.ts";
+import type { DrawnStyle } from "./drawing/drawn-style.ts";
+import { buildOutline, type OutlineNode, type ShapeClass } from "./export-outline.ts";
 import type { ExportInput } from "./formats.ts";
 
-export interface ExportShape {
+interface ExportElement {
   readonly key: string;
-  /** The name, and then the type and counts in brackets. */
+  /** A name with its details in brackets, or the Markdown of a note or text. */
   readonly label: string;
-  /** The type, and the reason for the component if it has one. */
-  readonly description: string;
-  readonly form: ShapeClass | "note";
-  readonly parent: string | undefined;
-  /** In absolute canvas coordinates. */
-  readonly box: Box;
-  readonly fill: string;
-  /** The shape's entry in the design file. It's exported with the shape so that importing is lossless. */
+  /** The item's styles, and the defaults that the canvas gives it. */
+  readonly style: DrawnStyle;
+  /** The item's entry in the design file. It's exported with the element so that importing is lossless. */
   readonly record: object;
 }
 
+export interface ExportShape extends ExportElement {
+  /** The type, and the reason for the component if it has one. */
+  readonly description: string;
+  readonly form: ShapeClass | "note" | "text" | "frame";
+  readonly parent?: string | undefined;
+  /** In absolute canvas coordinates. */
+  readonly box: Box;
+}
+
+export interface ExportArrow extends ExportElement {
+  /** The keys of the shapes at the ends. A loose end has an empty key. */
+  readonly source: string;
+  readonly target: string;
+  /** A connection's call mode. A free arrow has none. */
+  readonly strokeStyle?: StrokeStyle;
+  readonly points: readonly Position[];
+}
+
 /**
- * Converts a design for export to diagram editors. Returns shapes in back-to-front order, routed connections, and the
- * rest of the design file.
+ * Converts a design for export to diagram editors. Returns shapes in back-to-front order, routed connections and arrows,
+ * and the rest of the design file.
  */
 export function buildExportCanvas(input: ExportInput) {
-  const scene = sceneOf(withAllExpanded(input.design, kindDirectory.isContainer), kindDirectory.isContainer);
+  const { isContainer } = kindDirectory;
+  const scene = sceneOf(withAllExpanded(withLiveTables(input.design, catalog), isContainer), isContainer);
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
-  const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
   const byId = keyBy(nodes, (outlineNode) => outlineNode.node.id);
   const placed = [...scene.containers.map(({ id, box }) => [id, box] as const), ...scene.nodeBoxes];
-  const notes = scene.annotations.filter(({ annotation: { type } }) => type === "note" || type === "text");
-  const { panel, canvas } = palettes.light;
-  const shapes: readonly ExportShape[] = [
-    ...placed.flatMap(([id, box]) => {
-      const outlineNode = byId.get(id);
-      if (outlineNode === undefined) return [];
-      const { key, name, type, details, form, parent, node } = outlineNode;
-      const { highlight, reason } = node;
-      const defaultFill = form === "zone" ? canvas : panel;
-      return [
-        {
-          key,
-          ...addDetails(name, details, node, form === "zone" ? " " : "\n"),
-          description: reason === undefined ? type : `${type}: ${reason}`,
-          form,
-          parent,
-          box,
-          fill: highlight === undefined ? defaultFill : swatchOf(highlight, palettes.light).fill,
-        },
-      ];
-    }),
-    ...notes.map(({ annotation, box }, index) => ({
-      key: `a${index}`,
-      label: annotation.text ?? "",
-      description: "Note",
-      form: "note" as const,
-      parent: undefined,
-      box,
-      fill: swatchOf(annotation.colour ?? "grey", palettes.light).fill,
-      record: annotation,
-    })),
-  ];
-  const annotations = new Map(design.annotations);
-  for (const { annotation } of notes) annotations.delete(annotation.id);
+  const shapes = placed.flatMap(([id, box]) => {
+    const outlineNode = byId.get(id);
+    return outlineNode === undefined ? [] : [toNodeShape(outlineNode, box)];
+  });
+
+  const routes = routeScene(scene, catalog);
+  const steps = edgeStepNumbers(input.design, catalog);
+  const arrows = edges.map(({ key, edge, source, target, strokeStyle, details }): ExportArrow => {
+    const exportedStep = steps.has(edge.id) ? `(${steps.get(edge.id)})` : undefined;
+    const { label, record } = addDetails(edge.name ?? "", details, { ...edge, exportedStep });
+    const dash = strokeStyle === "double" ? "solid" : strokeStyle;
+    const style = styleOf(edge, { line: "elbow", heads: "end", dash });
+    const points = keyPoints(routes.get(edge.id)?.points ?? [], style);
+    return { key, label: joinNonEmpty([exportedStep, label], " "), record, source, target, strokeStyle, style, points };
+  });
+
+  const drawn = scene.annotations.filter(({ annotation: { type } }) => type !== "freehand" && type !== "image");
+  const annotationKeys = new Map(drawn.map(({ annotation }, index) => [annotation.id, `a${index}`]));
+  const keyOf = (id = ""): string => byId.get(id)?.key ?? annotationKeys.get(id) ?? "";
+  for (const { annotation, box, points = [] } of drawn) {
+    const { id, type, text: label = "", ends = [] } = annotation;
+    const record = { ...annotation, text: input.design.annotations.get(id)?.text };
+    const common = { key: keyOf(id), label, record };
+    const shape = { ...common, description: capitalize(type), box };
+    if (type === "frame")
+      shapes.unshift({ ...shape, form: type, style: styleOf(annotation, { align: "left", dash: "dashed" }) });
+    else if (type === "note" || type === "text")
+      shapes.push({ ...shape, form: type, style: styleOf(annotation, { align: "left" }) });
+    else {
+      const [source = "", target = ""] = ends.map((end) => keyOf(attachedItemId(end)));
+      const style = styleOf(annotation, { line: "straight", heads: "end", dash: "dotted" });
+      arrows.push({ ...common, source, target, style, points: keyPoints(points, style) });
+    }
+  }
+  const annotations = without(design.annotations, new Set(annotationKeys.keys()));
   return {
     shapes,
-    arrows: edges.map(({ key, edge, source, target, strokeStyle, details }) => ({
-      key,
-      ...addDetails(edge.name ?? "", details, edge),
-      source,
-      target,
-      strokeStyle,
-      points: routes.get(edge.id)?.points ?? [],
-    })),
+    arrows,
     rest: {
       ...designToValue({ ...design, nodes: new Map(), edges: new Map(), annotations }),
       // Edge order determines call order, but diagram editors sort elements by z-order, so the export saves the
@@ -91,7 +106,44 @@ export function buildExportCanvas(input: ExportInput) {
   };
 }
 
-export type ExportArrow = ReturnType<typeof buildExportCanvas>["arrows"][number];
+function toNodeShape({ key, name, type, details, form, parent, node }: OutlineNode, box: Box): ExportShape {
+  const isZone = form === "zone";
+  const { label, record } = addDetails(name, details, node, isZone ? " " : "\n");
+  return {
+    key,
+    label: node.description === undefined ? label : `${label}\n\n${node.description}`,
+    record,
+    description: joinNonEmpty([type, node.reason], ": "),
+    form,
+    parent,
+    box,
+    style: styleOf(node, { align: isZone ? "left" : "center" }),
+  };
+}
+
+function styleOf(item: StyledItem, defaults: DrawnStyle): DrawnStyle {
+  return { ...defaults, ...item, ...definedFields({ color: styleValueOf(item, "color") }) };
+}
+
+/** Reduces a curve to five points, which the other tool smooths. */
+function keyPoints(points: readonly Position[], { line }: DrawnStyle): readonly Position[] {
+  const last = points.length - 1;
+  return points.filter((_, index) => line !== "curved" || index === last || index % Math.ceil(last / 4) === 0);
+}
+
+/** Returns a shape's fill color, or undefined if it has no fill. */
+export function fillOf({ form, style: { color } }: ExportShape): string | undefined {
+  const { panel, greyFill } = palettes.light;
+  if (form === "text" || form === "frame") return undefined;
+  if (color !== undefined) return swatchOf(color, palettes.light).fill;
+  // A filled zone would take the clicks that start a selection inside it.
+  if (form === "zone") return undefined;
+  return form === "note" ? greyFill : panel;
+}
+
+export function inkOf({ color }: DrawnStyle, defaultInk = palettes.light.ink): string {
+  return color === undefined ? defaultInk : swatchOf(color, palettes.light).ink;
+}
 
 /** Returns where a connection meets a shape, as fractions of the shape's width and height. */
 export function anchorOf(point: Position, box: Box): readonly [x: number, y: number] {

@@ -33,7 +33,7 @@ const input = { design, report };
 describe.each([
   ["Mermaid", writeMermaid(design, catalog, report) ?? "", /-\.->/g],
   ["GitHub Markdown", toFencedBlock(writeMermaid(design, catalog, report) ?? ""), /-\.->/g],
-  ["draw.io", writeDrawio(input), /rounded=1;dashed=1/g],
+  ["draw.io", writeDrawio(input), /EdgeStyle;dashed=1/g],
   ["Excalidraw", writeExcalidraw(input), /"strokeStyle": "dashed"/g],
   ["Structurizr", writeStructurizr(input), /"asynchronous,/g],
 ])("%s", (_, text, asyncMark) => {

@@ -38,6 +38,7 @@ export function createExportLabeler(design: Design, catalog: Catalog, report: An
   const kindOf = (id: string) => kindOfNode(design, catalog, id);
   return {
     labelNode(node: DesignNode): NodeLabel {
+      if (node.shape !== undefined) return { type: "Shape", size: "", details: "" };
       const kind = kindOf(node.id);
       const type = kind?.title ?? node.kind;
       const caption =
@@ -61,6 +62,10 @@ export function createExportLabeler(design: Design, catalog: Catalog, report: An
     },
   };
 }
+
+/** Unlike a component, a shape without a name shows no text. */
+export const labelName = (node: DesignNode): string =>
+  node.shape === undefined ? recordName(node) : (node.name ?? "");
 
 /** Replaces no-break spaces, so that the text can be searched and edited in the other tool. */
 export const joinDetails = (...details: readonly string[]): string => joinNonEmpty(details, ", ").replace(/\s/g, " ");

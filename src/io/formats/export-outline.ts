@@ -1,15 +1,15 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
-import { createExportLabeler, type EdgeLabel, type NodeLabel } from "./export-labeler.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
+import { createExportLabeler, type EdgeLabel, labelName, type NodeLabel } from "./export-labeler.ts";
 import type { ExportInput } from "./formats.ts";
 
 /**
  * Generic shapes for export to other diagram tools. A component's category determines its shape, so new component types
  * need no change here.
  */
-export type ShapeClass = "person" | "external" | "service" | "data" | "cache" | "messaging" | "zone";
+export type ShapeClass = "person" | "external" | "service" | "data" | "cache" | "messaging" | "zone" | "shape";
 
 export interface OutlineNode extends NodeLabel {
   /** The node's ID in the export. It's derived from the node's index in the design file, never from its name. */
@@ -39,7 +39,7 @@ export function buildOutline({ design, report }: ExportInput): {
     nodes: [...design.nodes.values()].map((node, index) => ({
       key: `n${index}`,
       node,
-      name: recordName(node),
+      name: labelName(node),
       form: shapeClassOf(node),
       parent: keys.get(node.parent ?? ""),
       ...labelNode(node),
@@ -55,6 +55,7 @@ export function buildOutline({ design, report }: ExportInput): {
 }
 
 function shapeClassOf(node: DesignNode): ShapeClass {
+  if (node.shape !== undefined) return "shape";
   const kind = catalog.get(node.kind);
   if (kind?.isContainer === true) return "zone";
   if (kind?.role === "source") return "person";
@@ -73,9 +74,8 @@ export function createUniqueNamer(separator: string): (text: string, scope?: str
   };
 }
 
-/** Builds the outline for a format that has instance counts. */
+/** Builds the outline for a format that has instance counts. It describes a system, so it omits plain shapes. */
 export function buildSizedOutline(input: ExportInput): ReturnType<typeof buildOutline> {
-  return buildOutline(
-    input.omitsAutoSizes === true ? input : { ...input, design: withAutoSizes(input.design, catalog) },
-  );
+  const design = input.omitsAutoSizes === true ? input.design : withAutoSizes(input.design, catalog);
+  return buildOutline({ ...input, design: withoutShapes(design) });
 }

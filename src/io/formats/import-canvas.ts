@@ -1,6 +1,6 @@
+import type { Position } from "#src/core/design/document.ts";
 import { type DesignReadResult, readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { zeroPoint } from "#src/core/design/geometry/box.ts";
+import { offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -13,12 +13,14 @@ import { asList, asRecord, asString, type JsonRecord } from "../import/json-sour
 import { resolveKind } from "../import/resolve-kind.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
-import { removeDetails } from "./bracketed-details.ts";
-import { type Drawing, maxSteps, tooDenseMessage } from "./drawing/drawing.ts";
+import { applyStyleEdits, findStyleEdits } from "./apply-style-edits.ts";
+import { readLabel } from "./bracketed-details.ts";
+import { type Drawing, type Line, maxSteps, toCoordinate, tooDenseMessage } from "./drawing/drawing.ts";
 import { toComponent } from "./drawing/drawing-to-graph.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
 import { isExported } from "./drawing/visual.ts";
 import { createUniqueNamer } from "./export-outline.ts";
+import { restoreMarkdown } from "./note-text.ts";
 import { syntaxFailure } from "./syntax-failure.ts";
 
 interface ImportedElement {
@@ -45,33 +47,43 @@ const maxExportSteps = 8 * maxSteps;
 
 /** Returns the shapes and arrows to convert. Those that were added in the other tool are read like any drawing. */
 function findElements(drawing: ExportedDrawing) {
-  const { visuals, links, looseWires } = interpretDrawing(drawing);
+  const isFreeArrow = ({ record }: Line): boolean => asRecord(record)["type"] === "arrow";
+  const lines = drawing.lines.filter((line) => !isFreeArrow(line));
+  const { visuals, links, looseWires } = interpretDrawing({ ...drawing, lines });
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
   const groupKeys = new Set(visuals.filter(({ role }) => role === "group").map(({ shape }) => shape.key));
   const shapes = visuals
     .filter((visual) => visual.label !== "" || isExported(visual) || linked.has(visual) || visual.role === "group")
     .map((visual) => {
-      const { key, box, record, owner = "" } = visual.shape;
+      const { key, box, owner = "" } = visual.shape;
       const hasOwner = drawing.hasOwners && isExported(visual) && groupKeys.has(owner);
       const isOutsideZone = drawing.hasOwners && isExported(visual) && visual.parent && isExported(visual.parent);
       const component = toComponent(visual, undefined, "");
+      const { record, edits } = findStyleEdits(visual.shape.record, component.style);
       const isNote = visual.role !== "component" && visual.role !== "group";
       return {
         key,
         box,
         component,
         isNote,
-        ...removeDetails(isNote || isExported(visual) ? visual.label : component.name, record),
+        edits,
+        ...readLabel(isNote || isExported(visual) ? visual.label : component.name, record),
         parent: hasOwner ? owner : isOutsideZone ? undefined : component.parent,
       };
     });
   const arrows = links.map(({ wire: { line, label }, source, target }, index) => ({
     key: links[index - 1]?.wire.line === line ? `${line.key}:${index}` : line.key,
-    ...removeDetails(label, line.record),
+    ...readLine({ ...line, label }),
     source: source.shape.key,
     target: target.shape.key,
   }));
-  return { shapes, arrows, looseCount: looseWires.length };
+  const freeArrows = drawing.lines.filter(isFreeArrow).map((line) => ({ ...line, ...readLine(line) }));
+  return { shapes, arrows, freeArrows, looseCount: looseWires.length };
+}
+
+function readLine(line: Line) {
+  const { record, edits } = findStyleEdits(line.record, line.style);
+  return { edits, ...readLabel(line.label, record) };
 }
 
 /**
@@ -81,19 +93,22 @@ function findElements(drawing: ExportedDrawing) {
 export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): DesignReadResult {
   const elements = new WorkBudget(maxExportSteps).run(() => findElements(drawing));
   if (elements === undefined) return syntaxFailure(tooDenseMessage, "a smaller diagram");
-  const { shapes, arrows } = elements;
+  const { shapes, arrows, freeArrows } = elements;
   const { title, rest, warnings } = drawing;
   const { order, ...file } = asRecord(rest);
-  const ids = assignIds([...shapes, ...arrows]);
+  const all = [...shapes, ...arrows, ...freeArrows];
+  const ids = assignIds(all);
   const byId = keyBy(shapes, (shape) => ids.get(shape.key));
-  const relativePosition = (parentId: string | undefined, { x, y }: Box) => {
+  const relativePosition = (parentId: string | undefined, { x, y }: Position) => {
     const origin = byId.get(parentId)?.box ?? zeroPoint;
     return { x: x - origin.x, y: y - origin.y };
   };
   const nodes = shapes
     .filter(({ isNote }) => !isNote)
     .map((shape) => {
-      const { parent: _, ...record } = withDisplayedName(shape, asRecord(shape.record)["id"]);
+      const stored = asRecord(shape.record);
+      const isShape = "shape" in stored;
+      const { parent: _, ...record } = withDisplayedName(shape, isShape ? "" : stored["id"]);
       const added = isForeign(shape) ? resolveKind(shape.component) : undefined;
       const kind = added?.kind ?? asString(record["kind"]);
       const parent = ids.get(shape.parent ?? "");
@@ -136,20 +151,37 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     }
     if (edges.length === before) danglingCount += 1;
   }
+  const toAnnotation = ({ key, name, record }: ImportedElement): JsonRecord => {
+    const { parent, pinnedTo, ...note } = asRecord(record);
+    const exported = asString(note["text"]).slice(0, limits.textFieldLength);
+    // A table that follows the design has no text of its own.
+    const text = "shows" in note || isSameLabel(name, exported) ? exported : restoreMarkdown(name, exported);
+    return {
+      type: "note",
+      ...note,
+      ...(byId.has(anchorIdOf(record)) && (pinnedTo === undefined ? { parent } : { pinnedTo })),
+      ...(text !== exported && { text: text.slice(0, limits.textFieldLength) }),
+      id: ids.get(key),
+    };
+  };
   const notes = shapes
     .filter(({ isNote }) => isNote)
-    .map(({ key, name, box, record }) => {
-      const { parent, pinnedTo, ...note } = asRecord(record);
-      const parentId = asString(pinnedTo ?? parent);
-      return {
-        type: "note",
-        ...note,
-        ...(byId.has(parentId) && (pinnedTo === undefined ? { parent } : { pinnedTo })),
-        ...(!isSameLabel(name, note["text"]) && { text: name.slice(0, limits.textFieldLength) }),
-        id: ids.get(key),
-        position: relativePosition(parentId, box),
-      };
+    .map((note) => ({ ...toAnnotation(note), position: relativePosition(anchorIdOf(note.record), note.box) }));
+  const unexported = asList(file["annotations"]).map(asRecord);
+  const unexportedIds = new Set(unexported.map(({ id }) => id));
+  const pointers = freeArrows.map((arrow) => {
+    const { position, ends } = asRecord(arrow.record);
+    const { x, y } = asRecord(position);
+    const origin = { x: toCoordinate(x), y: toCoordinate(y) };
+    const movedEnds = [arrow.start, arrow.end].map(({ key = "", point = zeroPoint }, index) => {
+      const stored = asRecord(asList(ends)[index]);
+      if (byId.has(ids.get(key))) return { at: ids.get(key) };
+      // The other tool doesn't show images and freehand strokes, so an arrow to one is loose there.
+      if (unexportedIds.has(stored["at"])) return stored;
+      return offsetBetween(origin, relativePosition(anchorIdOf(arrow.record), point));
     });
+    return { ...toAnnotation(arrow), ends: movedEnds };
+  });
   const orderById = new Map((Array.isArray(order) ? order : []).map((id, index) => [id, index]));
   const inOrder = (items: readonly JsonRecord[]) =>
     items.toSorted(ascending((item) => orderById.get(item["id"]) ?? orderById.size));
@@ -160,7 +192,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     ...file,
     nodes: inOrder(nodes),
     edges: inOrder(edges),
-    annotations: inOrder([...notes, ...asList(file["annotations"]).map(asRecord)]),
+    annotations: inOrder([...notes, ...pointers, ...unexported]),
   };
   const editedCount = [...shapes, ...arrows].filter(({ hasEditedDetails }) => hasEditedDetails).length;
   const read = readWithoutBrokenReferences(designFile, kinds, [
@@ -176,7 +208,14 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     const { id, name } = asRecord(found.record);
     return isForeign(found) || !(isSameLabel(found.name, name ?? id) || isSameLabel(found.name, name));
   });
-  return read.ok && (isEdited || danglingCount > 0) ? { ...read, value: inferTraffic(read.value) } : read;
+  if (!read.ok) return read;
+  const styled = applyStyleEdits(read.value, new Map(all.map(({ key, edits }) => [ids.get(key), edits])));
+  return { ...read, value: isEdited || danglingCount > 0 ? inferTraffic(styled) : styled };
+}
+
+function anchorIdOf(record: unknown): string {
+  const { parent, pinnedTo = parent } = asRecord(record);
+  return asString(pinnedTo);
 }
 
 /** Returns true if the element has no Plimsoll data, which means that it was added in another diagram editor. */

@@ -21,6 +21,7 @@ import type { Link } from "./orient-connections.ts";
 import { formatOrigin, parseOrigin } from "./provenance.ts";
 import { addSequenceJourneys } from "./sequence-journeys.ts";
 import { createOwnerCheck } from "./source-files.ts";
+import { withStyle } from "./with-style.ts";
 
 export interface AppliedLayer {
   /** The design before inference and layout. */
@@ -105,10 +106,10 @@ function withSequence(
 function withNotes(design: Design, { graph: { notes = [] }, matches, rows }: Layer): Design {
   const annotations = new Map(design.annotations);
   const noted = { ...design, annotations };
-  for (const { text } of matches.size > 0 ? [] : rows.limit(notes, maxNotes, "notes")) {
+  for (const { text, style } of matches.size > 0 ? [] : rows.limit(notes, maxNotes, "notes")) {
     warnIfShortened(text, "textFieldLength", rows);
     const id = nextId(noted, "note");
-    annotations.set(id, { id, type: "note", text: text.slice(0, limits.textFieldLength) });
+    annotations.set(id, withStyle({ id, type: "note", text: text.slice(0, limits.textFieldLength) }, style));
   }
   return noted;
 }

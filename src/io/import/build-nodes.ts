@@ -115,14 +115,14 @@ export function warnIfShortened(
 
 function toNode(component: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
   const { kind, product, isGuessed } = resolveKind(component);
-  const { key, at, description, isGroup } = component;
+  const { key, at, description, isGroup, shape } = component;
   warnIfShortened(component.name, "labelLength", layer.rows);
   warnIfShortened(description, "textFieldLength", layer.rows);
   const node: DesignNode = {
     id,
     kind,
     name: toLabel(component.name),
-    ...definedFields({ product, parent }),
+    ...definedFields({ product, parent, shape }),
     ...(description && { reason: description.slice(0, limits.textFieldLength) }),
     guessed: isGuessed ? { kind: "name" } : {},
     from: formatOrigin(key, at, layer.mainFile),

@@ -2,6 +2,7 @@ import type { Journey, Settings } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
+import type { Shape, Style } from "#src/core/design/style/style.ts";
 import type { Amounts } from "../text-syntax/parsed-text.ts";
 
 /** A range of lines in a source file. Lines start at 1. */
@@ -19,6 +20,8 @@ interface ImportedItem {
   readonly guess?: string;
   /** Set if the item is left out unless the user includes it. It gives the reason, such as "Runs once and exits". */
   readonly skipped?: string;
+  /** Applies only if the item is new to the design, so that a later import keeps the user's styles. */
+  readonly style?: Style | undefined;
 }
 
 /** Sizes as the source states them. They become settings if the component's type has a matching one. */
@@ -92,6 +95,8 @@ export interface ImportedComponent extends ImportedItem {
   readonly isGroup?: boolean;
   /** The component type, if the source states it. It overrides the name and the hints. */
   readonly kind?: string;
+  /** Set for a plain shape that Plimsoll exported. */
+  readonly shape?: Shape;
   /** Set if the reader only guessed `kind`. */
   readonly kindGuess?: KindGuess;
   /** Words to look up in the name table, most reliable first: an image, resource type, technology, or icon name. */
@@ -179,6 +184,7 @@ export interface ImportedSequence {
 
 export interface ImportedNote {
   readonly text: string;
+  readonly style?: Style | undefined;
   readonly box?: Box;
 }
 

@@ -13,6 +13,7 @@ import { userRoutedEdgeIds } from "./merge-routes.ts";
 import type { Link } from "./orient-connections.ts";
 import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 import type { IsOwn } from "./source-files.ts";
+import { withStyle } from "./with-style.ts";
 
 export interface BuiltEdge {
   readonly edge: DesignEdge;
@@ -49,7 +50,7 @@ export function mergeEdges(
       const isCovered = source === undefined || target === undefined;
       const isOn = !wasRemoved && (guess === undefined || rows.lostInputs.length === 0);
       if (!isCovered && !rows.change({ ...row, id: `add:${row.id}`, change: "added", reason }, isOn)) continue;
-      edges.set(id, { ...edge, id, ...provenance });
+      edges.set(id, { ...withStyle(edge, link.connection.style), id, ...provenance });
     } else if (isMeasured) {
       const { guessed: _, ranges: __, drawnOnly: ___, ...bare } = mine;
       // Traces show how often a call happens, so a declared condition or weight would count twice.

@@ -11,6 +11,7 @@ import { mergeFacts } from "./merge-facts.ts";
 import { userRoutedEdgeIds } from "./merge-routes.ts";
 import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 import { findAbsent, type IsOwn } from "./source-files.ts";
+import { withStyle } from "./with-style.ts";
 
 /** Adds, changes, and removes the design's components as the source requires. */
 export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, isOwn: IsOwn): Design {
@@ -45,7 +46,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
       const wasRemoved = knownKeys.has(key) && component.skipped === undefined;
       const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
       if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
-        nodes.set(node.id, { ...node, ...provenance() });
+        nodes.set(node.id, { ...withStyle(node, component.style), ...provenance() });
       continue;
     }
     const base = isOwn(mine) && (!isMeasured || parseOrigin(mine)?.key === key) ? importedFactsOf(mine) : null;

@@ -25,7 +25,7 @@ export function describeComponents({
   const outgoing = groupBy([...design.edges.values()], ({ source }) => source);
   return [...design.nodes.values()].flatMap((node) => {
     const kind = catalog.get(node.kind);
-    if (kind === undefined || kind.isContainer) return [];
+    if (kind === undefined || kind.isContainer || node.shape) return [];
     const row = metrics.get(node.id);
     const sized = withoutReplacedStandbys(node, drawnReaders(design, catalog, node.id));
     const type = describeType(kind, nodeCaption(sized, kind, row?.instances));
@@ -41,7 +41,8 @@ export function deploymentSection({ design, catalog, report }: ReportContext, ma
   const [metrics, resolved] = [indexById(withReplicaLoads(report.nodes)), resolveZones(design, catalog)];
   const all = (resolved?.nodes ?? []).flatMap((each) => {
     const [{ kind }, node, placement] = [each, design.nodes.get(each.node.id), resolved?.placements?.get(each.index)];
-    if (node === undefined || kind.isContainer || kind.role === "source" || kind.role === "external") return [];
+    if (node === undefined || node.shape || kind.isContainer || kind.role === "source" || kind.role === "external")
+      return [];
     const sized = withoutReplacedStandbys(node, drawnReaders(design, catalog, node.id));
     const [instances, { zone, region }] = [metrics.get(node.id)?.instances, zoneAndRegion(design, node)];
     const count = runsInZones(each) ? machineCount(sized, kind, instances) : 0;

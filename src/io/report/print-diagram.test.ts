@@ -81,7 +81,7 @@ test("shows each of 200 cards whole and legible in an enlarged segment", () => {
 
 test.each([
   ["reads 80/s", "on cache miss"],
-  ["reads 80/s writes 40/s", "on write or miss"],
+  ["reads 80/s writes 40/s", "on cache miss"],
 ])("with %s, the connection to a cached database reads %j", (rates, label) => {
   const design = sketchFrom(`users ${rates} -> api -> redis, postgres`);
   expect(new DiagramPrinter({ design, catalog, hasAllNumbers: true }, solve(design).report, {}).onPage().svg).toContain(

@@ -3,6 +3,7 @@ import { palettes } from "#src/core/appearance/palette.ts";
 import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { drawLegend } from "../svg/draw-title-and-legend.ts";
 import { type DiagramMetrics, type DrawnDiagram, drawDiagram, type RenderOptions } from "../svg/render-svg.ts";
@@ -146,7 +147,7 @@ export class DiagramPrinter {
     return [
       ...truncatedNotes.map(
         ({ pinnedTo, text = "" }) =>
-          `Note${pinnedTo === undefined ? "" : ` on ${nameOf(pinnedTo)}`}: ${text.trim().replace(/\s+/g, " ")}`,
+          `Note${pinnedTo === undefined ? "" : ` on ${nameOf(pinnedTo)}`}: ${plainText(text).trim().replace(/\s+/g, " ")}`,
       ),
       ...(labels.length === 0 ? [] : [`Other labels: ${firstItems(labels, this.isTooLarge() ? 3 : 12).join(" · ")}`]),
     ];

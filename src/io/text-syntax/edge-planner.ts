@@ -5,6 +5,7 @@ import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
@@ -219,7 +220,10 @@ export class EdgePlanner {
   ): DesignEdge | undefined {
     const all = (this.#byEnds.get(ends) ?? [])
       .flatMap((id) => this.#draft.edges.get(id) ?? [])
-      .filter((edge) => (isDisplayOnly ? edge.drawnOnly === true : !isExplicitlyDisplayOnly(edge)))
+      .filter(
+        (edge) =>
+          touchesShape(this.#draft, edge) || (isDisplayOnly ? edge.drawnOnly === true : !isExplicitlyDisplayOnly(edge)),
+      )
       .filter(({ id }) => condition === undefined || (this.#conditions.get(id) ?? condition) === condition);
     const [first, ...others] = all;
     if (name === undefined) {

@@ -66,7 +66,7 @@ export function planName(design: Design, id: string, text: string): NamePlan {
  */
 export function inferKindFromName(design: Design, id: string): { readonly kind: string; readonly name: string } | null {
   const node = design.nodes.get(id);
-  if (node?.name === undefined) return null;
+  if (node?.name === undefined || node.shape !== undefined) return null;
   const { kind, name } = recognizeName(node.name);
   const isOther = kind !== null && kind !== node.kind && kind !== undecided;
   return isOther && catalog.get(kind)?.isContainer === catalog.get(node.kind)?.isContainer ? { kind, name } : null;

@@ -1,10 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { LineSegment, Size } from "#src/core/design/geometry/box.ts";
 import { type Box, boxBetween, overlaps, roundPoint } from "#src/core/design/geometry/box.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -87,13 +86,11 @@ export class NotePlanner {
   }
 
   #placeLater(): void {
-    const { nodeBoxes, obstacles, containers, annotations, bounds } = sceneOf(
-      this.#draft.design,
-      kindDirectory.isContainer,
-    );
+    const scene = sceneOf(this.#draft.design, kindDirectory.isContainer);
+    const { nodeBoxes, containers, annotations, bounds } = scene;
     const taken: Box[] = [...nodeBoxes.values(), ...annotations.map(({ box }) => box)];
     const boxes = new Map<string, Box>([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
-    const lines = [...routeEdges(obstacles, styledEdges(this.#draft.design, catalog)).values()].flatMap(({ points }) =>
+    const lines = [...routeScene(scene, catalog).values()].flatMap(({ points }) =>
       points.slice(1).map((to, index) => boxOfLine([points[index] ?? to, to])),
     );
     let y = maxOf(taken, (box) => box.y + box.height, bounds.y + bounds.height) + noteGap;

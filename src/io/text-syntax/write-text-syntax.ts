@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
@@ -38,7 +39,7 @@ export function writeTextSyntax(design: Design, { isBrief = false } = {}): strin
  * plain text.
  */
 export function writeSelectionAsText(design: Design, ids: Iterable<string>): string {
-  const { nodes, edges, annotations } = copyFragment(design, ids);
+  const { nodes, edges, annotations } = copyFragment(withLiveTables(design, catalog), ids);
   if (nodes.length === 0) return annotations.flatMap(({ text }) => text ?? []).join("\n\n");
   const tables = { nodes: indexById(nodes), edges: indexById(edges), annotations: indexById(annotations) };
   const journeys = [...withExplicitRates(design).journeys.values()].filter(({ source }) => tables.nodes.has(source));
@@ -88,9 +89,9 @@ class DesignWriter {
       annotations,
     } = this.#design;
     const facts = this.#itemsByRule("design", toFacts({ requirements, prices, own }), {}).get(undefined) ?? [];
-    const notes = [...annotations.values()].flatMap(({ type, text = "", pinnedTo = "" }) => {
+    const notes = [...annotations.values()].flatMap(({ type, text = "", pinnedTo = "", shows }) => {
       const note = encodeLineBreaks(text.trim().replace(/[\u2028\u2029]/g, "\n"));
-      if (note === "" || (type !== "note" && type !== "text")) return [];
+      if (note === "" || shows || (type !== "note" && type !== "text")) return [];
       return nodes.has(pinnedTo) ? `${this.#mention(pinnedTo)} # ${note}` : `# ${note}`;
     });
     const omissions = this.#isBrief ? null : describeOmissions(this.#design);

@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { whiteboardDesign } from "../design/styled-designs.ts";
 
 /** Names that attempt markup or script injection. */
 export const hostileNames: readonly string[] = [
@@ -121,6 +122,7 @@ export async function exportTestDesigns(): Promise<readonly Design[]> {
   const commands = ["end", 'a "b" ] c', "%% x", "click href javascript:1", "=1+1", "$(x)", '] #panic("no") \\'];
   return [
     manyScriptsDesign(),
+    whiteboardDesign(),
     ...[...hostileNames, ...commands].map(hostileDesign),
     ...(await Promise.all(templates.map(({ id }) => templateDesign(id)))),
   ];

@@ -4,6 +4,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type Guessable, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { boxStyleFields, lineStyleFields } from "#src/core/design/style/style-schema.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { type PlanContext, planText } from "#src/io/text-syntax/plan-text.ts";
@@ -87,7 +88,13 @@ export function routesOf({ nodes, edges, journeys }: Design): Readonly<Record<st
   return Object.fromEntries(entries);
 }
 
-const drawingFields = ["position", "size", "highlight", "locked", "collapsed", "imported", "failureAnswers"];
+export const styleFields = [
+  "highlight",
+  "color",
+  "description",
+  ...Object.keys({ ...boxStyleFields, ...lineStyleFields }),
+];
+const drawingFields = [...styleFields, "position", "size", "locked", "collapsed", "imported", "failureAnswers"];
 
 /** Returns everything that a text export must keep, in order. An empty object or list equals a missing one. */
 export function modelOf({ requirements, prices = {}, nodes, edges, journeys, annotations }: Design) {
@@ -101,10 +108,15 @@ export function modelOf({ requirements, prices = {}, nodes, edges, journeys, ann
     requirements,
     prices,
     nodes: [...nodes.values()].map((node) => without(node, ...drawingFields)),
-    edges: [...edges.values()].map((edge) => without(edge, "imported", "route")),
-    journeys: [...journeys.values()].map((journey) => without({ operation: "read", ...journey }, "imported")),
-    notes: [...annotations.values()].flatMap(({ type, text = "", pinnedTo }) =>
-      (type === "note" || type === "text") && text.trim() !== "" && !text.startsWith("The text export leaves out")
+    edges: [...edges.values()].map((edge) => without(edge, "imported", "route", ...styleFields)),
+    journeys: [...journeys.values()].map((journey) =>
+      without({ operation: "read", ...journey }, "imported", "numbered"),
+    ),
+    notes: [...annotations.values()].flatMap(({ type, text = "", pinnedTo, shows }) =>
+      !shows &&
+      (type === "note" || type === "text") &&
+      text.trim() !== "" &&
+      !text.startsWith("The text export leaves out")
         ? [[pinnedTo, text.trim()]]
         : [],
     ),

@@ -14,7 +14,7 @@ import { parseLabelLines } from "./label.ts";
 import { isProduct, splitTechnologies, type TypeEvidence } from "./type-hints.ts";
 
 /** A component or group in a chart that's being parsed. */
-export interface ChartNode extends TypeEvidence, Pick<ImportedComponent, "key"> {
+export interface ChartNode extends TypeEvidence, Pick<ImportedComponent, "key" | "shape"> {
   at: SourceLocation;
   isGroup: boolean;
   parent?: string | undefined;

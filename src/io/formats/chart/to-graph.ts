@@ -33,13 +33,13 @@ export function toGraph(chart: Chart): ImportedGraph {
       const isLegend = [node, ...above].some((group) => group.isGroup && legendTitle.test(group.name));
       const skipped = isLegend && node.kind === undefined ? "Part of the legend" : node.skipped;
       const store = above.find(({ shapeKind }) => shapeKind !== undefined);
-      const { key, at, kind, technology, description, settings } = node;
+      const { key, at, kind, technology, description, settings, shape } = node;
       // A deployment node, such as "web x4", sizes the only component that it runs.
       const hosts = above.filter((group) => memberCounts.get(group) === 1).map(({ name }) => name);
       const label = [node.name, technology, ...hosts, description].join("\n");
       const sizes = node.sizes ?? (isGroup || kind !== undefined ? undefined : readSizes(label));
       const evidence = store === undefined ? node : { shapeKind: store.shapeKind, technology: store.name, ...node };
-      const name = (node.name === "" && !isGroup ? key : node.name).slice(0, limits.labelLength);
+      const name = (node.name === "" && !isGroup && !shape ? key : node.name).slice(0, limits.labelLength);
       return {
         key,
         at,
@@ -47,7 +47,7 @@ export function toGraph(chart: Chart): ImportedGraph {
         ...(isGroup ? { isGroup, ...definedFields({ kind }) } : chooseTypeHints(evidence)),
         ...(parent !== undefined && { parent: parent.key }),
         ...(description && { description }),
-        ...definedFields({ skipped, sizes, settings }),
+        ...definedFields({ skipped, sizes, settings, shape }),
       };
     });
   const { title, notes, warnings, sequence } = chart;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { exportTestDesigns } from "#tests/support/io/sample-designs.ts";
@@ -24,7 +25,9 @@ function outlineOf({ nodes, edges }: Design): readonly string[] {
 
 test("importing an export keeps the components, names, types, groups, and connections", async () => {
   for (const design of await exportTestDesigns())
-    expect(outlineOf(open("a.compose.yaml", exportText(design))), design.name).toEqual(outlineOf(design));
+    expect(outlineOf(open("a.compose.yaml", exportText(design))), design.name).toEqual(
+      outlineOf(withoutShapes(design)),
+    );
 }, 60_000);
 
 test("importing an edited export adds the new services and dependencies", () => {

@@ -36,15 +36,17 @@ const tables: Readonly<Record<TableName, (design: Design, report: AnalysisReport
         "blockedBy",
         "demandPerSecond",
       ],
-      nodes.map((node) => ({
-        ...node,
-        utilization: node.demandUtilization,
-        blockedBy: node.blockedBy ?? "",
-        name: nodeName(design, node.id),
-        kind: design.nodes.get(node.id)?.kind ?? "",
-        waitMeanMs: node.waitMs.mean,
-        latencyP99Ms: node.residenceMs.p99,
-      })),
+      nodes
+        .filter(({ id }) => !design.nodes.get(id)?.shape)
+        .map((node) => ({
+          ...node,
+          utilization: node.demandUtilization,
+          blockedBy: node.blockedBy ?? "",
+          name: nodeName(design, node.id),
+          kind: design.nodes.get(node.id)?.kind ?? "",
+          waitMeanMs: node.waitMs.mean,
+          latencyP99Ms: node.residenceMs.p99,
+        })),
     ),
   connections: (design, { edges }) =>
     rowsOf(

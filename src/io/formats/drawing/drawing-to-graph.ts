@@ -1,3 +1,4 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import { areaOf } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
@@ -73,6 +74,8 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
       const key = keys.has(wire.line.key) ? `${wire.line.key}:${ends.source}:${ends.target}` : wire.line.key;
       keys.add(key);
       const label = labelOf(link);
+      const { style } = wire.line;
+      const isDashed = wire.line.isDashed && hasSolidLines;
       return {
         key,
         ...ends,
@@ -81,12 +84,14 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
         ...(label !== "" && { label }),
         ...(isInDoubt(link) && { guess: describeGuess(link) }),
         ...(wire.arrowheads !== 1 && { isUndirected: true }),
-        ...(wire.line.isDashed && hasSolidLines && { isDashed: true }),
+        ...(isDashed && { isDashed }),
+        // Dashes that mean async follow the call mode.
+        style: isDashed && style?.dash === "dashed" ? omit(style, "dash") : style,
       };
     }),
     notes: rest
       .filter((visual) => isNote(visual) && visual.label !== "")
-      .map(({ label, box }) => ({ text: label.slice(0, limits.textFieldLength), box })),
+      .map(({ label, box, shape }) => ({ text: label.slice(0, limits.textFieldLength), box, style: shape.style })),
     warnings:
       loose === undefined
         ? []
@@ -210,6 +215,8 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
     name: withoutCount(name, sizes),
     at: { file, line: shape.line },
     box: shape.box,
+    // An icon has its vendor's colors.
+    style: shape.form === "icon" ? undefined : shape.style,
     ...(parent !== undefined && { parent: parent.shape.key }),
     ...(isGroup && { isGroup }),
     ...clues,

@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
+import type { DrawnStyle } from "./drawn-style.ts";
 
 interface DrawnElement {
   readonly key: string;
@@ -10,6 +11,8 @@ interface DrawnElement {
   readonly label: string;
   /** The design data that Plimsoll exported with the element, if any. */
   readonly record?: unknown;
+  /** Every style of an exported element, but only the chosen styles of any other. */
+  readonly style?: DrawnStyle | undefined;
 }
 
 export interface Shape extends DrawnElement {

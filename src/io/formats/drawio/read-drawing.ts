@@ -4,13 +4,17 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { groupBy, maxOf } from "#src/core/util/collections.ts";
-import { tryParseJson } from "../../import/json-source.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { asRecord, tryParseJson } from "../../import/json-source.ts";
 import { type Drawing, type Line, type LineEnd, type Shape, toCoordinate } from "../drawing/drawing.ts";
+import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
 import { rotate } from "../drawing/geometry.ts";
 import { isMarker, listsFields } from "../drawing/split-label.ts";
 import { htmlToText } from "./html-to-text.ts";
 import { findIconWords } from "./icon-words.ts";
+import { fromNoteHtml } from "./note-html.ts";
 import { childrenOf, type Page } from "./parse-pages.ts";
+import { isArrowhead, parseStyle, readStyle } from "./style-table.ts";
 
 export interface DrawioDrawing extends Drawing {
   /** The rest of the design file, if Plimsoll exported the page. */
@@ -31,6 +35,7 @@ interface Placement {
   readonly owner: string;
 }
 
+/** An exported note can be longer, because of its HTML. */
 const maxLabelLength = 50_000;
 const maxPlaceholders = 20;
 
@@ -72,15 +77,17 @@ export function readDrawing({ cells: elements }: Page): DrawioDrawing {
         return {
           key: whole !== undefined && isLabel(whole) ? whole.parent : whole?.key,
           point: bound ?? (loose && pointOf(loose)),
-          hasArrowhead: !/^(?:none|oval|circle|diamond|dash|cross|box|ER|$)/.test(arrowhead),
+          hasArrowhead: isArrowhead(arrowhead),
         };
       };
       const isC4 = [cell, byKey.get(cell.source ?? "")].some((one) => one?.c4Type !== undefined);
+      const labelAt = clamp((toCoordinate(cell.geometry?.attributes["x"]) + 1) / 2, 0, 1);
       return {
         key: cell.key,
         line: cell.line,
         label: cell.label || (labels.get(cell.key) ?? ""),
         record: cell.record,
+        style: isC4 ? undefined : styleOf(cell, { labelAt }),
         start: endOf("source", "exit", cell.style.get("startArrow") ?? "none"),
         end: endOf("target", "entry", cell.style.get("endArrow") ?? "classic"),
         waypoints: childrenOf(childrenOf(cell.geometry, "Array")[0], "mxPoint").map(pointOf),
@@ -123,20 +130,23 @@ function parseCell(element: XmlElement, line: number, index: number) {
   const { parent = "", source, target, vertex, edge, visible } = cell.attributes;
   const style = parseStyle(cell.attributes["style"] ?? "");
   let count = 0;
-  const filled = label.slice(0, maxLabelLength).replace(/%([\w.-]+)%/g, (placeholder, name: string) => {
-    count += 1;
-    if (placeholders !== "1" || count > maxPlaceholders) return placeholder;
-    return Object.hasOwn(element.attributes, name) ? (element.attributes[name]?.slice(0, 1000) ?? "") : "";
-  });
+  const filled = label
+    .slice(0, plimsoll === undefined ? maxLabelLength : 20 * maxLabelLength)
+    .replace(/%([\w.-]+)%/g, (placeholder, name: string) => {
+      count += 1;
+      if (placeholders !== "1" || count > maxPlaceholders) return placeholder;
+      return Object.hasOwn(element.attributes, name) ? (element.attributes[name]?.slice(0, 1000) ?? "") : "";
+    });
   const isHtml = style.get("html") === "1" || (style.get("html") !== "0" && style.get("whiteSpace") === "wrap");
-
-  const text = isHtml ? htmlToText(filled) : filled;
+  const record = plimsoll === undefined ? undefined : tryParseJson(plimsoll);
+  const readHtml = "type" in asRecord(record) ? fromNoteHtml : htmlToText;
+  const text = isHtml ? readHtml(filled) : filled;
   return {
     key: id,
     line,
     // Pasting shapes while editing a label inserts their encoded XML.
     label: plimsoll === undefined ? text.replace(/%3CmxGraphModel\S*/g, "").trim() : text,
-    record: plimsoll === undefined ? undefined : tryParseJson(plimsoll),
+    record,
     geometry: childrenOf(cell, "mxGeometry")[0],
     isVertex: vertex === "1",
     isEdge: edge === "1",
@@ -152,15 +162,10 @@ function parseCell(element: XmlElement, line: number, index: number) {
   };
 }
 
-/** The first entry without a value names a base style, such as "text" or "ellipse". Its key is the empty string. */
-function parseStyle(text: string): ReadonlyMap<string, string> {
-  const style = new Map<string, string>();
-  for (const entry of text.split(";", 200)) {
-    const index = entry.indexOf("=");
-    if (index > 0) style.set(entry.slice(0, index).trim(), entry.slice(index + 1));
-    else if (entry !== "" && !style.has("")) style.set("", entry.trim());
-  }
-  return style;
+function styleOf({ style, record, c4Type }: Cell, geometry: DrawnStyle): DrawnStyle | undefined {
+  if (record !== undefined) return { ...readStyle(style), ...geometry };
+  // C4 shapes come with their colors.
+  return c4Type === undefined ? chosenStyle(readStyle(style)) : undefined;
 }
 
 /** Makes positions absolute, parents first. A cycle of parents is broken where it closes. */
@@ -204,6 +209,7 @@ function placeCells(byKey: ReadonlyMap<string, Cell>): ReadonlyMap<Cell | undefi
 }
 
 function formOf({ shape, style, c4Type = "", record }: Cell): Shape["form"] {
+  if ("type" in asRecord(record)) return "note";
   if (/^(?:note2?|callout|mxgraph\.basic\.(?:document|\w+Callout)|mxgraph\.flowchart\.annotation.*)$/.test(shape))
     return "note";
   if (record !== undefined) return style.get("container") === "1" ? "frame" : "box";
@@ -254,6 +260,7 @@ function toShape(cell: Cell, box: Box): Shape {
     box: isPadded && label !== "" ? letters : box,
     labelBox: isOutside && form !== "text" ? labelBox : undefined,
     fontSize,
+    style: styleOf(cell, { size: { width: box.width, height: box.height } }),
     icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
   };
 }

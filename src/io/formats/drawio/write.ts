@@ -1,9 +1,13 @@
 import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { parseNote } from "#src/core/design/text/markdown.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
-import { anchorOf, buildExportCanvas, type ExportShape } from "../export-canvas.ts";
+import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
+import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape, fillOf, inkOf } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
+import { toNoteHtml } from "./note-html.ts";
+import { parseStyle, readStyle, styleTable } from "./style-table.ts";
 
 const styles: Readonly<Record<ExportShape["form"], string>> = {
   person: "ellipse;",
@@ -12,19 +16,28 @@ const styles: Readonly<Record<ExportShape["form"], string>> = {
   data: "shape=cylinder3;boundedLbl=1;size=10;",
   cache: "shape=hexagon;perimeter=hexagonPerimeter2;fixedSize=1;size=16;",
   messaging: "shape=process;",
-  zone: "container=1;collapsible=0;verticalAlign=top;align=left;spacingLeft=10;",
-  note: "shape=note;size=12;verticalAlign=top;align=left;spacing=8;",
+  zone: "container=1;collapsible=0;verticalAlign=top;spacingLeft=10;",
+  shape: "",
+  note: "shape=note;size=12;verticalAlign=top;spacing=8;",
+  text: "text;verticalAlign=top;spacing=0;overflow=width;",
+  frame: "verticalAlign=top;spacingLeft=8;",
 };
 
-const edgeTypes = {
-  solid: { style: "", description: "Sync call" },
-  dashed: { style: "dashed=1;", description: "Async call" },
-  double: { style: "shape=link;", description: "Replication" },
-  dotted: { style: "dashed=1;dashPattern=1 3;", description: "Connection without traffic" },
+const lineDescriptions = {
+  solid: "Sync call",
+  dashed: "Async call",
+  double: "Replication",
+  dotted: "Connection without traffic",
 } as const;
 
 /** `html=0` stops draw.io from interpreting names as markup. */
-const commonStyle = `html=0;whiteSpace=wrap;strokeColor=${palettes.light.edge};fontColor=${palettes.light.ink};`;
+function formatStyle(style: DrawnStyle, overrides: object = {}): string {
+  const colors = { strokeColor: inkOf(style, palettes.light.edge), fontColor: inkOf(style) };
+  const properties = { ...toNative(styleTable, style), html: 0, whiteSpace: "wrap", ...colors, ...overrides };
+  return Object.entries(properties)
+    .map(([name, value]) => `${name}=${value};`)
+    .join("");
+}
 
 const escapeAttribute = (text: string): string =>
   escapeXml(text).replace(/[\n\r\t]/g, (char) => `&#${char.charCodeAt(0)};`);
@@ -44,33 +57,54 @@ export function writeDrawio(input: ExportInput): string {
     `<mxfile host="Plimsoll"><diagram id="design" name="${escapeAttribute(input.design.name)}"><mxGraphModel page="0"><root>`,
     object("0", "", "", rest, "<mxCell/>"),
     '<mxCell id="1" parent="0"/>',
-    ...shapes.map(({ key, label, description, form, parent = "1", box, fill, record }) => {
-      const origin = boxes.get(parent) ?? { x: 0, y: 0 };
-      const geometry = `<mxGeometry x="${box.x - origin.x}" y="${box.y - origin.y}" width="${box.width}" height="${box.height}" as="geometry"/>`;
-      return object(
-        key,
-        label,
-        description,
-        record,
-        `<mxCell style="${styles[form]}${commonStyle}fillColor=${fill};" vertex="1" parent="${parent}">${geometry}</mxCell>`,
-      );
-    }),
-    ...arrows.map(({ key, label, record, source, target, strokeStyle, points }) => {
-      const ends =
-        anchorStyle("exit", points[0], boxes.get(source)) + anchorStyle("entry", points.at(-1), boxes.get(target));
-      const waypoints = points.slice(1, -1).map(({ x, y }) => `<mxPoint x="${num(x)}" y="${num(y)}"/>`);
-      const geometry = `<mxGeometry relative="1" as="geometry"><Array as="points">${waypoints.join("")}</Array></mxGeometry>`;
-      const style = `edgeStyle=orthogonalEdgeStyle;rounded=1;${edgeTypes[strokeStyle].style}${ends}${commonStyle}`;
-      return object(
-        key,
-        label,
-        edgeTypes[strokeStyle].description,
-        record,
-        `<mxCell style="${style}" edge="1" parent="1" source="${source}" target="${target}">${geometry}</mxCell>`,
-      );
-    }),
+    ...shapes.map((shape) => writeShape(shape, boxes)),
+    ...arrows.map((arrow) => writeArrow(arrow, boxes)),
     "</root></mxGraphModel></diagram></mxfile>\n",
   ].join("\n");
+}
+
+function writeShape(shape: ExportShape, boxes: ReadonlyMap<string, Box>): string {
+  const { key, label, description, form, parent = "1", box, record } = shape;
+  const { width, height } = box;
+  const origin = boxes.get(parent) ?? { x: 0, y: 0 };
+  const geometry = `<mxGeometry x="${box.x - origin.x}" y="${box.y - origin.y}" width="${width}" height="${height}" as="geometry"/>`;
+  const isMarkdown = form === "note" || form === "text";
+  const style =
+    styles[form] +
+    formatStyle(shape.style, {
+      html: Number(isMarkdown),
+      fillColor: fillOf(shape) ?? "none",
+      ...(form === "text" && { strokeColor: "none" }),
+      ...(shape.style.textSize === "large" && { fontStyle: 1 }),
+    });
+  return object(
+    key,
+    isMarkdown ? toNoteHtml(parseNote(label)) : label,
+    description,
+    { ...record, exportedStyle: { ...readStyle(parseStyle(style)), size: { width, height } } },
+    `<mxCell style="${style}" vertex="1" parent="${parent}">${geometry}</mxCell>`,
+  );
+}
+
+function writeArrow(arrow: ExportArrow, boxes: ReadonlyMap<string, Box>): string {
+  const { key, label, record, source, target, strokeStyle, points } = arrow;
+  const [first, last] = [points[0], points.at(-1)];
+  const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));
+  const style = `rounded=1;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle(arrow.style)}`;
+  const waypoints = points.slice(1, -1).map(({ x, y }) => `<mxPoint x="${num(x)}" y="${num(y)}"/>`);
+  const ends = Object.entries({ sourcePoint: first, targetPoint: last }).map(
+    ([name, point]) => point && `<mxPoint x="${point.x}" y="${point.y}" as="${name}"/>`,
+  );
+  // A label's position runs from -1 to 1.
+  const labelX = 2 * (arrow.style.labelAt ?? 0.5) - 1;
+  const geometry = `<mxGeometry x="${labelX}" relative="1" as="geometry">${ends.join("")}<Array as="points">${waypoints.join("")}</Array></mxGeometry>`;
+  return object(
+    key,
+    label,
+    strokeStyle === undefined ? "Arrow" : lineDescriptions[strokeStyle],
+    { ...record, exportedStyle: { ...readStyle(parseStyle(style)), labelAt: (labelX + 1) / 2 } },
+    `<mxCell style="${style}" edge="1" parent="1"${source && ` source="${source}"`}${target && ` target="${target}"`}>${geometry}</mxCell>`,
+  );
 }
 
 function anchorStyle(end: "exit" | "entry", point: Position | undefined, box: Box | undefined): string {

@@ -4,8 +4,10 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { appendTo, ascending, keyBy, maxOf } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
+import { chosenStyle } from "../drawing/drawn-style.ts";
 import { boxAt, distanceBetween, findCheapest } from "../drawing/geometry.ts";
 import type { Element } from "./parse-elements.ts";
+import { isArrowhead, readStyle, toolDefaults } from "./style-table.ts";
 
 const forms: ReadonlyMap<string, Shape["form"]> = new Map([
   ["rectangle", "box"],
@@ -70,12 +72,15 @@ export function readDrawing(elements: readonly Element[]): Drawing {
   for (const element of labeled.filter(({ key }) => !wholeKeys.has(key))) {
     const { key, line, type, text, box, points, ends, fields } = element;
     const record = customDataOf(element)["plimsoll"];
-    const common = { key, line, label: record === undefined ? text.trim() : text, record };
+    const style = { ...readStyle(fields, labels.get(key)?.fields), size: { width: box.width, height: box.height } };
+    const common =
+      record === undefined
+        ? { key, line, label: text.trim(), style: chosenStyle(style, toolDefaults) }
+        : { key, line, label: text, record, style };
     const form = record === undefined ? (isPolygon(element) ? "box" : forms.get(type)) : formOfRecord(type, record);
     if (form !== undefined) shapes.push({ ...common, form, box, fontSize: fontSizeOf(element) });
     else if (type === "arrow" || type === "line") {
       const { startArrowhead, endArrowhead = type === "arrow" ? "arrow" : null, strokeStyle } = fields;
-      const isArrowhead = (value: unknown) => /^(?:arrow|triangle)/.test(asString(value));
       lines.push({
         ...common,
         start: { key: resolve(ends[0]), point: points[0], hasArrowhead: isArrowhead(startArrowhead) },

@@ -1,22 +1,28 @@
-import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, containsBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { parseNote } from "#src/core/design/text/markdown.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
-import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape } from "../export-canvas.ts";
+import type { JsonRecord } from "../../import/json-source.ts";
+import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
+import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape, fillOf, inkOf } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
+import { toNoteText } from "../note-text.ts";
+import { readStyle, styleTable } from "./style-table.ts";
 
 const lineHeight = 1.25;
 /** Excalidraw's handwriting font is wider than the font used to measure text. */
 const fontWidthFactor = 1.1;
 /** Excalidraw's padding around text in a shape. */
 const padding = 5;
+/** Excalidraw's code font. The width is in ems. */
+const monospace = { family: 8, charWidth: 0.6 } as const;
 
 /**
  * Writes an Excalidraw scene. Labels and connections are bound to their shapes, so they follow when a shape moves.
- * Frames can't be nested, so outermost zones become frames, and the zones in them become outlines.
+ * Frames can't be nested or styled, so only plain outermost zones become frames, and the others become outlines.
  */
 export function writeExcalidraw(input: ExportInput): string {
   const { shapes, arrows, rest } = buildExportCanvas(input);
@@ -27,31 +33,16 @@ export function writeExcalidraw(input: ExportInput): string {
   // Excalidraw has no file-level custom data, so the rest of the design file is stored on the first client's shape.
   // Deleting that shape loses the data, but the design then has no traffic anyway.
   const fileDataShape = shapes.find(({ form }) => form === "person") ?? shapes[0];
-  const customDataOf = (shape: ExportShape) => ({
-    plimsoll: shape.record,
-    ...(shape === fileDataShape && { plimsollFile: rest }),
-  });
+  const fileDataOf = (shape: ExportShape): object => (shape === fileDataShape ? { plimsollFile: rest } : {});
   const frames = new Map(shapes.filter(isFrame).map((frame): [ExportShape, object[]] => [frame, []]));
   const unframed: object[] = [];
   // A frame clips its elements, so it gets only those that are entirely inside it.
   const add = (box: Box, added: readonly object[]): void => {
-    const [frame, members = unframed] = [...frames].find(([{ box: outer }]) => contains(outer, box)) ?? [];
+    const [frame, members = unframed] = [...frames].find(([{ box: outer }]) => containsBox(outer, box)) ?? [];
     members.push(...added.map((each) => ({ ...each, frameId: frame?.key ?? null })));
   };
-  for (const shape of shapes.filter((each) => !isFrame(each))) {
-    const { key, label, form, box, fill } = shape;
-    const texts = buildTextElements(key, label, box, form);
-    const shapeElement = {
-      ...element(key, form === "person" ? "ellipse" : "rectangle", box),
-      // A filled zone would take the clicks that start a selection inside it.
-      backgroundColor: form === "zone" ? "transparent" : fill,
-      strokeStyle: form === "external" || form === "zone" ? "dashed" : "solid",
-      roundness: form === "note" || form === "zone" ? null : { type: 3 },
-      boundElements: [...texts.map(({ id, type }) => ({ id, type })), ...(bound.get(key) ?? [])],
-      customData: customDataOf(shape),
-    };
-    add(box, [shapeElement, ...texts]);
-  }
+  for (const shape of shapes.filter((each) => !isFrame(each)))
+    add(shape.box, buildShapeElements(shape, bound.get(shape.key) ?? [], fileDataOf(shape)));
   for (const arrow of arrows) {
     const bounds = boundingBoxOf(arrow.points.map((point) => ({ ...point, width: 0, height: 0 })));
     add(bounds, buildArrowElements(arrow, bounds, boxes));
@@ -60,53 +51,73 @@ export function writeExcalidraw(input: ExportInput): string {
     // Excalidraw expects a frame right after its elements.
     ...[...frames].flatMap(([frame, members]) => [
       ...members,
-      { ...element(frame.key, "frame", frame.box), name: frame.label, roughness: 0, customData: customDataOf(frame) },
+      {
+        ...element(frame.key, "frame", frame.box, {}),
+        name: frame.label,
+        roughness: 0,
+        customData: { plimsoll: frame.record, ...fileDataOf(frame) },
+      },
     ]),
     ...unframed,
   ];
   return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState: { viewBackgroundColor: "#ffffff" }, files: {} }, null, 2)}\n`;
 }
 
-const isFrame = ({ form, parent }: ExportShape): boolean => form === "zone" && parent === undefined;
+const isFrame = ({ form, parent, style }: ExportShape): boolean =>
+  form === "zone" && (parent ?? style.color ?? style.dash) === undefined;
 
-const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
-  x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
+function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileData: object): readonly object[] {
+  const { key, form, box, style, record } = shape;
+  const [text] = buildTextElements(shape, box, form);
+  const outline = {
+    ...element(key, form === "person" ? "ellipse" : "rectangle", box, style),
+    backgroundColor: fillOf(shape) ?? "transparent",
+    strokeStyle: form === "external" || form === "zone" ? "dashed" : "solid",
+    roundness: form === "note" || form === "zone" ? null : { type: 3 },
+    ...toNative(styleTable, style),
+  };
+  const isBare = form === "text" && text !== undefined;
+  const main = isBare
+    ? { ...text, ...box, width: Math.max(box.width, text.width), id: key, containerId: null, autoResize: false }
+    : outline;
+  const labels = isBare || text === undefined ? [] : [text];
+  const exportedStyle = { ...readStyle(main, text), size: { width: main.width, height: main.height } };
+  const boundElements = [...labels.map(({ id, type }) => ({ id, type })), ...arrows];
+  return [{ ...main, boundElements, customData: { plimsoll: { ...record, exportedStyle }, ...fileData } }, ...labels];
+}
 
 function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: ReadonlyMap<string, Box>): readonly object[] {
-  const { key, label, record, source, target, strokeStyle, points } = arrow;
+  const { key, style, record, source, target, strokeStyle, points } = arrow;
   const [start = { x: 0, y: 0 }] = points;
   // Excalidraw unbinds an elbow arrow that has no `fixedPoint`.
-  const bindingOf = (elementId: string, point: Position) => ({
-    elementId,
-    focus: 0,
-    gap: 1,
-    fixedPoint: anchorOf(point, boxes.get(elementId) ?? bounds),
-  });
-  const texts = buildTextElements(key, label, bounds, "arrow");
+  const bindingOf = (elementId: string, point: Position): JsonRecord | null => {
+    const box = boxes.get(elementId);
+    return box === undefined ? null : { elementId, focus: 0, gap: 1, fixedPoint: anchorOf(point, box) };
+  };
+  const texts = buildTextElements(arrow, bounds, "arrow");
   const arrowElement = {
-    ...element(key, "arrow", { ...bounds, ...start }),
+    ...element(key, "arrow", { ...bounds, ...start }, style),
     points: points.map(({ x, y }) => [x - start.x, y - start.y]),
-    elbowed: true,
+    elbowed: false,
     fixedSegments: null,
-    strokeStyle: strokeStyle === "double" ? "solid" : strokeStyle,
     strokeWidth: strokeStyle === "double" ? 2 : 1,
     startBinding: bindingOf(source, start),
     endBinding: bindingOf(target, points.at(-1) ?? start),
     startArrowhead: null,
-    endArrowhead: "arrow",
+    ...toNative(styleTable, style),
     boundElements: texts.map(({ id, type }) => ({ id, type })),
-    customData: { plimsoll: record },
   };
-  return [arrowElement, ...texts];
+  const plimsoll = { ...record, exportedStyle: readStyle(arrowElement, texts[0]) };
+  return [{ ...arrowElement, customData: { plimsoll } }, ...texts];
 }
 
-function element(id: string, type: string, box: Box) {
+function element(id: string, type: string, box: Box, style: DrawnStyle) {
   return {
     id,
     type,
     ...box,
     angle: 0,
-    strokeColor: palettes.light.ink,
+    strokeColor: inkOf(style),
     backgroundColor: "transparent",
     fillStyle: "solid",
     strokeWidth: 1,
@@ -122,11 +133,28 @@ function element(id: string, type: string, box: Box) {
 }
 
 /** Returns no elements for empty text. Wraps lines, because Excalidraw only wraps text when the user edits it. */
-function buildTextElements(containerId: string, originalText: string, box: Box, form: ExportShape["form"] | "arrow") {
-  if (originalText === "") return [];
-  const fontSize = form === "note" || form === "arrow" ? 12 : 14;
-  const widthOf = (line: string) => textWidth(line, fontSize) * fontWidthFactor;
-  const maxWidth = form === "arrow" ? 130 : box.width * (form === "person" ? Math.SQRT1_2 : 1) - 2 * padding;
+function buildTextElements(
+  { key, label, style }: ExportShape | ExportArrow,
+  box: Box,
+  form: ExportShape["form"] | "arrow",
+) {
+  if (label === "") return [];
+  const blocks = form === "note" || form === "text" ? parseNote(label) : null;
+  const originalText = blocks === null ? label : toNoteText(blocks);
+  const hasTable = blocks?.some(({ type }) => type === "table") === true;
+  const { fontSize: size = blocks !== null || form === "arrow" ? 12 : 14, textAlign = "center" } = toNative(
+    styleTable,
+    style,
+  );
+  const fontSize = Number(size);
+  const widthOf = (line: string) =>
+    hasTable ? line.length * fontSize * monospace.charWidth : textWidth(line, fontSize) * fontWidthFactor;
+  const maxWidths: Partial<Record<typeof form, number>> = {
+    arrow: 11 * fontSize,
+    person: box.width * Math.SQRT1_2 - 2 * padding,
+    text: box.width * (hasTable ? 2 : fontWidthFactor),
+  };
+  const maxWidth = maxWidths[form] ?? box.width - 2 * padding;
   const lines = originalText.split("\n").flatMap((paragraph) => {
     const wrapped: string[] = [];
     // A count stays on the line of its noun.
@@ -137,19 +165,22 @@ function buildTextElements(containerId: string, originalText: string, box: Box, 
     return wrapped;
   });
   const [width, height] = [Math.ceil(maxOf(lines, widthOf)), lines.length * fontSize * lineHeight];
-  const isInCorner = form === "zone" || form === "note";
-  const [left, top] = isInCorner ? [padding, padding] : [(box.width - width) / 2, (box.height - height) / 2];
+  const isAtTop = blocks !== null || form === "zone" || form === "frame";
+  const left = { left: padding, center: (box.width - width) / 2, right: box.width - width - padding }[
+    style.align ?? "center"
+  ];
+  const top = isAtTop ? padding : (box.height - height) / 2;
   return [
     {
-      ...element(`${containerId}-text`, "text", { x: box.x + left, y: box.y + top, width, height }),
+      ...element(`${key}-text`, "text", { x: box.x + left, y: box.y + top, width, height }, style),
       text: lines.join("\n"),
       originalText,
-      containerId,
+      containerId: key,
       fontSize,
-      fontFamily: 5,
+      fontFamily: hasTable ? monospace.family : 5,
       lineHeight,
-      textAlign: isInCorner ? "left" : "center",
-      verticalAlign: isInCorner ? "top" : "middle",
+      textAlign,
+      verticalAlign: isAtTop ? "top" : "middle",
     },
   ];
 }

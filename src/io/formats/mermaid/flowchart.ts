@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { shapes } from "#src/core/design/style/style.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
@@ -139,7 +140,9 @@ class Flowchart {
   }
 
   #addClass(node: ChartNode, className: string): void {
-    if (this.#isExport) node.kind = kindsByClass.get(className) ?? node.kind;
+    const shape = shapes.find((name) => name === className);
+    if (this.#isExport && shape) Object.assign(node, { kind: "undecided", shape });
+    else if (this.#isExport) node.kind = kindsByClass.get(className) ?? node.kind;
     else if (/^(?:note|comment|annotation)/i.test(className)) this.#notes.add(node);
     else if (/^(?:ext|external|third_?party)(?:system|service|style)?$/i.test(className)) node.isExternal = true;
   }

@@ -2,7 +2,6 @@ import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -10,7 +9,7 @@ import type { NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
-import { createExportLabeler, joinDetails } from "../export-labeler.ts";
+import { createExportLabeler, joinDetails, labelName } from "../export-labeler.ts";
 import { classOfKind, exportComment } from "./export-marks.ts";
 
 /** By default, Mermaid rejects flowcharts that exceed these limits. */
@@ -18,6 +17,7 @@ const maxEdges = 500;
 const maxChars = 50_000;
 
 const links = { solid: "-->", dashed: "-.->", double: "==>", dotted: "-.-o" } as const;
+const plainShapes = { rectangle: ["[", "]"], ellipse: ["((", "))"], diamond: ["{", "}"] } as const;
 
 export interface FlowchartOptions {
   /** Adds each component's utilization and each connection's rate. */
@@ -46,14 +46,14 @@ export function writeMermaid(
     kindOf(id)?.isContainer === true ? childrenOf(design, id) : null;
   for (const { item: node, depth, type } of walkTree(roots, childrenIfGroup)) {
     const indent = "  ".repeat(depth + 1);
-    const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), recordName(node)];
-    if (type !== "close") appendTo(idsByKind, node.kind, id);
+    const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), labelName(node)];
+    if (type !== "close") appendTo(idsByKind, node.shape ?? node.kind, id);
     if (type !== "leaf") {
       lines.push(type === "open" ? `${indent}subgraph ${id} [${formatLabel(name, [])}]` : `${indent}end`);
       continue;
     }
     const details = [labelNode(node).details, hasMetrics ? formatLoad(design, index.nodes.get(node.id)) : ""];
-    const [open, close] = shapeOf(kind);
+    const [open, close] = node.shape === undefined ? shapeOf(kind) : plainShapes[node.shape];
     lines.push(`${indent}${id}${open}${formatLabel(name, details)}${close}`);
   }
   for (const edge of design.edges.values()) {

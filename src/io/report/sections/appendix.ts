@@ -1,6 +1,7 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { setInDesign, settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
@@ -26,7 +27,7 @@ export function assumptionAppendix({ design, catalog, report }: ReportContext): 
     sources.includes(source) ? sources.indexOf(source) + 1 : sources.push(source);
   const rows = [...design.nodes.values()].flatMap((node) => {
     const kind = catalog.get(node.kind);
-    if (kind === undefined) return [];
+    if (kind === undefined || node.shape) return [];
     const fieldNames = kind.form
       .filter((field) => !field.advanced || node.settings?.[field.name] !== undefined)
       .map((field) => field.name);
@@ -83,8 +84,8 @@ export function componentAppendix({ design, report }: ReportContext): Blocks {
         return { id: edge.id, from, name, kind, cells };
       }),
   );
-  const notes = [...design.annotations.values()].flatMap(({ text: noteText = "" }) =>
-    noteText.trim() === "" ? [] : [noteText],
+  const notes = [...design.annotations.values()].flatMap(({ text: noteText = "", shows }) =>
+    noteText.trim() === "" || shows ? [] : [plainText(noteText)],
   );
   return [
     ...list(reasons),

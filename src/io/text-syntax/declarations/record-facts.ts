@@ -57,6 +57,7 @@ const operation = { ...text("operation"), choices: ["read", "write"].map((value)
 const ownFields: Readonly<Record<Subject, readonly PairField[]>> = {
   nodes: [
     text("parent"),
+    text("shape"),
     text("product", "product name"),
     field("monthlyCost", "monthly cost", "dollars"),
     ...["measurements", "calibrated", "estimated"].map((name) => field(name)),
