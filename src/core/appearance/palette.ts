@@ -1,10 +1,7 @@
 import type { Color } from "#src/core/design/style/style.ts";
 import type { CardCategory } from "./tile-shapes.ts";
 
-/**
- * The light and dark colors of diagrams. A test checks that they match the design tokens of the same names.
- * The exceptions are `panel` (`--card`), `wash` (`--load-wash`), and `edge` (`--neutral-bar`).
- */
+/** The light and dark colors of diagrams. A test checks that they match the editor's CSS. */
 const colors = {
   canvas: ["#f4f6f8", "#0d131a"],
   panel: ["#ffffff", "#1d2935"],
@@ -82,9 +79,15 @@ export function swatchOf(color: Color, palette: DiagramPalette): { readonly fill
   return { fill: palette[`${color}Fill`], ink: palette[`${color}Ink`] };
 }
 
-/** Follows the editor's theme without a rerender. `tokens.css` defines the two switches. */
-export const canvasPalette: DiagramPalette = createPalette(
-  (_, [light, dark]) => `var(--in-light, ${light}) var(--in-dark, ${dark})`,
+const renamedTokens: Readonly<Record<string, string>> = { panel: "card", wash: "load-wash", edge: "neutral-bar" };
+
+export function tokenOf(name: string): string {
+  return `--${renamedTokens[name] ?? name.replace(/[A-Z]/g, "-$&").toLowerCase()}`;
+}
+
+/** Follows the editor's theme and forced colors without a rerender. Style colors have no tokens in `tokens.css`. */
+export const canvasPalette: DiagramPalette = createPalette((name, [light, dark]) =>
+  /(?:Fill|Ink)$/.test(name) ? `var(--in-light, ${light}) var(--in-dark, ${dark})` : `var(${tokenOf(name)})`,
 );
 
 /**

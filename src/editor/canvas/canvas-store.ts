@@ -1,6 +1,7 @@
 import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodePositionChange } from "@xyflow/react";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { dropItems } from "#src/core/design/commands/group-commands.ts";
@@ -29,7 +30,7 @@ import {
   formatInsertionLabel,
   secondHalfId,
 } from "./edges/edge-insertion.ts";
-import { hasSameStyles, type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
+import { groupBoxesOf, hasSameStyles, type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
 import { findDraggedFrameContents, moveFrameContents } from "./frame-contents.ts";
 import { snapping } from "./keyboard/canvas-preferences.ts";
 import { findPinTarget } from "./pin-target.ts";
@@ -45,7 +46,7 @@ import {
 } from "./react-flow-nodes.ts";
 import { applySelectionChanges } from "./selection-changes.ts";
 import { expandNodes, planExpansion, storedMove } from "./shards/expand-nodes.ts";
-import { offsetMoves, snapMoves } from "./snap-moves.ts";
+import { lockToAxis, offsetMoves, snapMoves } from "./snap-moves.ts";
 
 export interface CanvasStore extends StoreApi<CanvasState> {
   subscribeToSession(): () => void;
@@ -68,6 +69,7 @@ export interface CanvasStore extends StoreApi<CanvasState> {
   dragOver(point: Position): void;
   /** Sets whether the drag duplicates its items. If so, the originals stay visible at their positions. */
   dragAsCopy(isDuplicating: boolean): void;
+  dragAlongAxis(isLocked: boolean): void;
   /**
    * Commits a drag as one command. With `asCopy`, it leaves the originals, then adds and selects duplicates at the drop
    * position.
@@ -105,6 +107,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   let frame = 0;
   /** True if the drag duplicates its items. The originals and their edges don't move. */
   let isCopying = false;
+  let isAxisLocked = false;
 
   /** Returns the boxes that edges are routed around. */
   function getObstacles(boxes: ReadonlyMap<string, Box>): ReadonlyMap<string, Box> {
@@ -120,7 +123,7 @@ export function createCanvasStore(session: Session): CanvasStore {
 
   function sync(): void {
     const { selectedNodes, selectedEdges } = session.store.getState();
-    const design = displayedDesign(session);
+    const design = withLiveTables(displayedDesign(session), catalog, session.store.getState().design);
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
     routedEdges = styledEdges(design, catalog);
@@ -155,7 +158,7 @@ export function createCanvasStore(session: Session): CanvasStore {
         groups,
         boxes,
         expansion,
-        routes: routeAll(routedEdges, getObstacles(boxes), getState().routes),
+        routes: routeAll(routedEdges, getObstacles(boxes), getState().routes, groupBoxesOf(positioned, boxes)),
       });
     }
     syncedDesign = dragged.size === 0 ? positioned : null;
@@ -166,16 +169,26 @@ export function createCanvasStore(session: Session): CanvasStore {
     cancelAnimationFrame(frame);
     frame = 0;
     const before = getState();
-    const { changes, guides } = snapping.isOn()
-      ? snapMoves(pendingMoves, before, (id) => !moving.has(id) && derived.has(id))
+    const constrain = (moves: typeof pendingMoves) => (isAxisLocked ? lockToAxis(moves, derived) : moves);
+    const { changes: snapped, guides } = snapping.isOn()
+      ? snapMoves(constrain(pendingMoves), before, (id) => !moving.has(id) && derived.has(id))
       : { changes: pendingMoves, guides: before.guides };
+    // Snapping can pull the items off the axis.
+    const changes = constrain(snapped);
     pendingMoves = [];
     const all = [...changes, ...moveFrameContents(changes, frameContents, before.nodes)];
     const nodes = all.length === 0 ? before.nodes : applyNodeChanges(all, before.nodes);
     const boxes = boxesOf(nodes, before.boxes);
     const routes = isCopying
       ? before.routes
-      : routeMoved(routedEdges, getObstacles(boxes), before.boxes, before.routes, before.detail === "far");
+      : routeMoved(
+          routedEdges,
+          getObstacles(boxes),
+          before.boxes,
+          before.routes,
+          before.detail === "far",
+          groupBoxesOf(groups.design, boxes),
+        );
     const [first = ""] = dragged;
     const box = boxes.get(first);
     setState({
@@ -225,8 +238,11 @@ export function createCanvasStore(session: Session): CanvasStore {
     isCopying = isDuplicating;
     const realNodes = getState().nodes.filter(({ id }) => !isPlaceholderId(id));
     const nodes = [...originals(), ...realNodes];
-    const obstacleBoxes = getObstacles(boxesOf(isDuplicating ? [...derived.values()] : realNodes));
-    setState({ nodes, routes: routeAll(routedEdges, obstacleBoxes, getState().routes) });
+    const boxes = boxesOf(isDuplicating ? [...derived.values()] : realNodes);
+    setState({
+      nodes,
+      routes: routeAll(routedEdges, getObstacles(boxes), getState().routes, groupBoxesOf(groups.design, boxes)),
+    });
   }
 
   /** Returns the drop targets at a point: the container and, for an unconnected node, the edge to insert it into. */
@@ -309,6 +325,9 @@ export function createCanvasStore(session: Session): CanvasStore {
       setState(findDropTargets(point, boxes, routes));
     },
     dragAsCopy: setDuplicateDrag,
+    dragAlongAxis(isLocked) {
+      isAxisLocked = isLocked;
+    },
     endDrag(point, primary, asCopy) {
       if (frame !== 0) flushMoves();
       const { design } = session.store.getState();

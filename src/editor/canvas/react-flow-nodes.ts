@@ -5,6 +5,7 @@ import type { Size } from "#src/core/design/geometry/box.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { annotationLayer, layers } from "#src/core/design/geometry/scene.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
@@ -19,15 +20,6 @@ export type DesignFlowNode = Node<NodeData, "component" | "container" | "collaps
 export type AnnotationNode = Node<AnnotationData, "annotation" | "arrow">;
 export type FlowNode = DesignFlowNode | AnnotationNode;
 export type FlowEdge = Edge<EdgeData, "connection" | "merged">;
-
-/** Z-order from back to front, regardless of nesting: containers, frames, images, edges, components, and notes. */
-const frameLayer = 400;
-const imageLayer = 450;
-const edgeLayer = 500;
-const componentLayer = 1000;
-const noteLayer = 1050;
-const selectedEdgeLayer = 1100;
-const annotationLayers: { readonly [Type in Annotation["type"]]?: number } = { frame: frameLayer, image: imageLayer };
 
 /**
  * Converts a design to React Flow nodes, with containers first, outermost first. Nodes whose record and selection are
@@ -60,7 +52,7 @@ export function flowNodesOf(
     ...components,
     ...[...design.annotations.values()].map((record) => {
       const isSelected = selected.has(record.id);
-      const layer = annotationLayers[record.type] ?? noteLayer;
+      const layer = annotationLayer(record);
       return reuseIfUnchanged(previous, record, isSelected, layer) ?? annotationNode(record, layer, isSelected);
     }),
   ];
@@ -70,7 +62,7 @@ function reuseIfUnchanged(
   previous: ReadonlyMap<string, FlowNode>,
   record: DesignNode | Annotation,
   isSelected: boolean,
-  zIndex = componentLayer,
+  zIndex = layers.component,
 ): FlowNode | undefined {
   const before = previous.get(record.id);
   return before?.data.record === record && before.selected === isSelected && before.zIndex === zIndex
@@ -84,7 +76,7 @@ function componentNode(record: DesignNode, selected: boolean): FlowNode {
     ...baseNodeProps(record, selected, record.size ?? nodeSize),
     data: { record },
     type: "component",
-    zIndex: componentLayer,
+    zIndex: layers.component,
   };
 }
 
@@ -95,7 +87,7 @@ function collapsedNode(record: DesignNode, selected: boolean): FlowNode {
     type: "collapsed",
     // Focus handling and hit tests find cards by this class.
     className: "react-flow__node-component",
-    zIndex: componentLayer,
+    zIndex: layers.component,
   };
 }
 
@@ -216,7 +208,7 @@ function edgeOf(record: DesignEdge, selected: boolean, type: "connection" | "mer
     data: { record },
     selected,
     // A selected edge goes above nodes so that its endpoints can be dragged.
-    zIndex: selected ? selectedEdgeLayer : edgeLayer,
+    zIndex: selected ? layers.selectedEdge : layers.edge,
     domAttributes: { "aria-labelledby": descriptionId(record.id) },
   };
 }

@@ -3,6 +3,7 @@ import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import type { Shape } from "#src/core/design/style/style.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
@@ -16,6 +17,7 @@ import type {
   BackgroundAnalysisType,
   BackgroundProgress,
   BackgroundResults,
+  LayoutRequest,
   LayoutView,
 } from "./ports.ts";
 import type { SimulationConfig, SimulationRun } from "./simulation-controller.ts";
@@ -72,7 +74,7 @@ export type Tool =
   | "laser"
   | "arrow"
   | "line"
-  | { readonly place: string; readonly preset?: string; readonly product?: string }
+  | { readonly place: string; readonly preset?: string; readonly product?: string; readonly variant?: Shape | "group" }
   | { readonly write: "text" | "note" | "frame" };
 
 export interface NoticeAction {
@@ -248,8 +250,8 @@ export interface Session {
   removeSelection(): void;
   /** Deletes the items that `copySelection` copies, which include the contents of frames. */
   removeCutItems(): void;
-  /** Runs auto layout as one undo step. */
-  autoLayout(): Promise<void>;
+  /** Runs auto layout as one undo step. The direction defaults to the last one, or else to that of the diagram. */
+  autoLayout(direction?: LayoutRequest["direction"]): Promise<void>;
   setLayoutView(view: LayoutView | null): void;
   /** Saves immediately, and resolves when the save succeeds or fails. See `saveState` for the result. */
   flush(): Promise<void>;

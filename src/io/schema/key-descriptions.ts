@@ -61,6 +61,24 @@ const imported =
   "Values as the source last set them. A later import keeps any value that differs, because you changed it.";
 const locked = "If true, the editor prevents moving, resizing, and deleting the element. Default: false.";
 
+const textSize = "Size of the text. Default: small.";
+const align = "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.";
+
+const lineKeys = {
+  line: "Shape of the line. Default: elbow for a connection, and straight for an arrow.",
+  dash: "Dash pattern of the line or border. Default: by call mode for a connection, and dotted otherwise.",
+  weight: "Width of the line. Default: thin.",
+  heads: "Which ends have an arrowhead. Default: end.",
+  textSize,
+  sourceSide: "Side that the start of the line is pinned to. Default: automatic.",
+  targetSide: "Side that the end of the line is pinned to. Default: automatic.",
+  labelAt: "Position of the label, from 0 at the start of the line to 1 at its end. Default: automatic.",
+  bend: "Offset of a curve's middle in canvas units, to the right of its direction. Default: automatic.",
+};
+
+const describeLine = (table: string): Record<string, string> =>
+  Object.fromEntries(Object.entries(lineKeys).map(([key, text]) => [`${table}.${key}`, text]));
+
 const measurementKeys = {
   ratePerSecond: "Completed requests per second across all instances, including failed ones. Required without users.",
   users: "Number of users in a closed-loop test, where each waits for a response before sending again.",
@@ -153,6 +171,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.parallel": "Adjacent calls with the same number run in parallel.",
   "journeys.keywords":
     "Words or component type IDs that suggest where the requests go. Inference routes the journey by them.",
+  "journeys.numbered": "If true, the diagram numbers the journey's steps on their connections. Default: false.",
   "journeys.quota":
     "Per-user rate limit, enforced by the first gateway or rate limiter on the path. Applies only to journeys with a rate. Default: no quota.",
   "journeys.quota.requests": "Number of requests that each user can send per window.",
@@ -175,7 +194,12 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "Product that the component runs, such as PostgreSQL. It selects the logo, and affects metrics only as the preset of an imported component. A product in the name overrides the logo.",
   "nodes.parent": "ID of the group that contains the component. Default: no group.",
   "nodes.position": "Top-left corner in canvas units, relative to the parent group. Default: placed automatically.",
-  "nodes.size": "Width and height in canvas units. Applies only to groups.",
+  "nodes.size": "Width and height in canvas units. Default for a component: 194 × 76.",
+  "nodes.shape": "Draws a plain box (type undecided) as this shape. Its connections carry no traffic.",
+  "nodes.description": "A few lines that the card shows below its name.",
+  "nodes.textSize": textSize,
+  "nodes.align": align,
+  "nodes.dash": "Dash pattern of a shape's or group's border.",
   "nodes.reason": "Purpose of the component, shown in reports.",
   "nodes.settings": "Settings that override the defaults of the component type.",
   "nodes.guessed": guessed,
@@ -193,7 +217,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.failureAnswers.instance": "Answers for each failure drill step when one instance fails.",
   "nodes.failureAnswers.whole": "Answers for each failure drill step when the entire component or location fails.",
   "nodes.failureAnswers.checklist": "Answers to the failure checklist, by question.",
-  "nodes.highlight": "Highlight color around the component. It doesn't affect metrics. Default: no highlight.",
+  "nodes.highlight": "Color of the component, shape, or group. It doesn't affect metrics. Default: by type.",
   "nodes.locked": locked,
   "nodes.collapsed":
     "If true, the group is drawn as one card at its position, and its size is the size when expanded. It doesn't affect metrics. Default: false.",
@@ -215,6 +239,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "If true, the connection is display-only and carries no load, which suits a reply or a push. Default: false.",
   "edges.route":
     "Pinned segments of the connection, from source to target, each as an x or y offset from the source's center in canvas units. Default: routed automatically.",
+  "edges.color": "Color of the line. Like every style, it doesn't affect metrics. Default: neutral.",
+  ...describeLine("edges"),
   "edges.from": from,
   "edges.imported": imported,
 
@@ -227,15 +253,18 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "annotations.size":
     "Width and height in canvas units. Default: 220 × 110 for a note, 220 × 22 for text, and 320 × 200 for a frame or an image.",
   "annotations.text":
-    "Text of a note or text annotation, title of a frame, label of an arrow, or alt text of an image.",
+    "Markdown of a note or text annotation, title of a frame, label of an arrow, or alt text of an image.",
   "annotations.image": "ID of the entry in images to display. If that entry is missing, the alt text is shown instead.",
   "annotations.points":
     "Points of a freehand stroke as a flat list of x, y pairs, in canvas units relative to position.",
   "annotations.penWidth": "Width of a freehand stroke, in canvas units. Default: 2.",
   "annotations.ends":
     'The two endpoints of an arrow. Each is either { "at": ID }, which attaches it to a component or annotation, or { "x", "y" } relative to position.',
-  "annotations.heads": "Which ends of an arrow have an arrowhead. Default: end.",
-  "annotations.colour": "Color of a note, text, or freehand stroke. Default: the theme's neutral color.",
+  "annotations.shows": "Makes a text annotation a table that follows an entity, all endpoints, or a journey's steps.",
+  "annotations.of": "ID of the entity or journey that the table shows.",
+  ...describeLine("annotations"),
+  "annotations.align": align,
+  "annotations.colour": "Color of the annotation. Default: the theme's neutral color.",
   "annotations.order": "Slide index of a frame in presentation mode, starting at 0. Default: reading order.",
   "annotations.locked": locked,
 

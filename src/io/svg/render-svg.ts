@@ -1,57 +1,45 @@
-import { icons } from "#library/icons.ts";
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
-import { groupStep, mergedEdgeLabel, totalRate } from "#src/core/appearance/group-appearance.ts";
-import { isGroup } from "#src/core/appearance/is-group.ts";
+import { groupStep } from "#src/core/appearance/group-appearance.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { arrowMarks } from "#src/core/appearance/marks/arrow-marks.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { type DiagramPalette, palettes, swatchOf } from "#src/core/appearance/palette.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
+import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { fitAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import {
-  type CardDecorations,
-  decorationBoxes,
-  endBeforeCard,
-  noDecorations,
-} from "#src/core/design/geometry/card-decorations.ts";
+import { expandBox } from "#src/core/design/geometry/box.ts";
+import { type CardDecorations, decorationBoxes, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import {
-  fitTitleSize,
-  titleBox,
-  titleIconWidth,
-  titleInset,
-  titleSizes,
-} from "#src/core/design/geometry/container-title.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelFont, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
-import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
-import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { withBadge } from "#src/core/design/geometry/container-title.ts";
+import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import type { JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
-import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
-import { formatRate } from "#src/core/util/format.ts";
+import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
-import { drawAnnotation, fitAnnotationText } from "./draw-annotation.ts";
-import { drawCard, drawRiskIcon } from "./draw-card.ts";
+import { drawAnnotation } from "./draw-annotation.ts";
+import { drawCard } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
-import { drawEdge } from "./draw-edge.ts";
-import { drawEdgeLabel, drawLeaderLine } from "./draw-edge-labels.ts";
+import { drawContainers } from "./draw-containers.ts";
+import { drawEdges } from "./draw-edges.ts";
 import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
-import { iconStrokes } from "./icon-strokes.ts";
 import type { ImageBackground } from "./image-options.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
 import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
@@ -85,6 +73,8 @@ export interface RenderOptions extends AppearanceOptions {
   readonly title?: string;
   /** Draws only this part of the design, and names it in the title. */
   readonly focus?: FocusView | null;
+  /** Draws only these items of the design, with the whole design's numbers. */
+  readonly selection?: Design | null;
   /** Adds a legend of the styles that the diagram uses. */
   readonly hasLegend?: boolean;
   /** Embeds the design file in the SVG metadata, so that the image can be reopened. */
@@ -102,7 +92,6 @@ export interface RenderOptions extends AppearanceOptions {
 const margin = 32;
 /** In pixels. Labels and notes grow to this size in a zoomed-out diagram. */
 const minFontSize = 10;
-const containerOpacity = { light: 0.55, dark: 0.2, page: 0.35 } as const;
 
 /**
  * Renders a diagram as SVG from the design, not from the DOM. The output is deterministic and has selectable text, no
@@ -115,14 +104,10 @@ export function renderSvg(
   options: RenderOptions,
 ): string {
   const drawn = drawDiagram(design, catalog, report, options);
-  const { labels, backdrop } = drawn;
+  const { backdrop } = drawn;
   const legend = options.hasLegend === true ? drawn.legend : [];
-  // A label can extend halfway into the margin. A negative size still gives the right sides.
-  const labelCores = [...labels.values()].map(({ center, shape }): Box => {
-    const [width, height] = [shape.width - margin, shape.height - margin];
-    return { x: center.x - width / 2, y: center.y - height / 2, width, height };
-  });
-  const content = boundingBoxOf([drawn.bounds, ...labelCores]);
+  // Lines and labels can extend into the margin. A negative size still gives the right sides.
+  const content = boundingBoxOf([drawn.bounds, expandBox(drawn.extent, -margin + 4)]);
   const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, titleOf(options), legend, backdrop);
   const view = {
     x: bounds.x - margin,
@@ -159,71 +144,39 @@ export function drawDiagram(
   report: DiagramMetrics | null,
   options: Omit<RenderOptions, "withSource" | "title" | "hasLegend">,
 ): DrawnDiagram {
-  const { theme, background, isOverview = false, zoom = 1, hasAllNumbers = false } = options;
+  const { theme, background, isOverview = false, zoom = 1 } = options;
   const level = isOverview ? "small" : detailLevelAt(zoom);
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
   const arranged =
-    options.focus?.design ?? (options.isExpanded === true ? withAllExpanded(design, isContainer) : design);
-  const scene = sceneOf(isOverview ? { ...arranged, annotations: new Map() } : arranged, isContainer);
+    options.selection ??
+    options.focus?.design ??
+    (options.isExpanded === true ? withAllExpanded(design, isContainer) : design);
+  const scene = sceneOf(
+    isOverview ? { ...arranged, annotations: new Map() } : withLiveTables(arranged, catalog, design),
+    isContainer,
+  );
   const groups = collapsedViewOf(scene.design);
-  const visibleEdges = groups.design.edges;
   const palette = palettes[theme];
   // Text and lines on a white background need the light theme's colors, even if the cards are dark.
-  const backdropTheme = background === "white" ? "light" : theme;
   const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
   const kindOf = (id: string) => kindOfNode(scene.design, catalog, id);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
-  const { index, isSketch, fullReport, journey, rateOf } = appearance;
-  const routes = routeEdges(scene.obstacles, styledEdges(scene.design, catalog));
+  const { index, isSketch, fullReport, journey } = appearance;
+  const routes = routeScene(scene, catalog);
 
   const severityOf = (id: string): Severity | null =>
     level === "tiny" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
-  const containers = scene.containers.flatMap(({ id, box }): readonly DrawnContainer[] => {
-    const node = scene.design.nodes.get(id);
-    if (node === undefined || isGroup(node)) return [];
-    const name = node.name ?? kindOf(id)?.title ?? id;
-    const titleType = { size: fitTitleSize(box.width, name, titleSizes[detailLevelAt(zoom)]) };
-    const title = truncateToWidth(name, titleType, box.width - 2 * titleInset.x - titleIconWidth(titleType.size));
-    const fill = `fill="${backdrop.panel}" fill-opacity="${kindOf(id)?.wash === 1 ? 0 : containerOpacity[backdropTheme]}"`;
-    const titleBounds = titleBox(box, title, titleType.size, lines);
-    const isDashed = kindOf(id)?.wash === 1;
-    return [
-      {
-        box,
-        kind: node.kind,
-        name,
-        title,
-        titleSize: titleType.size,
-        titleBounds,
-        fill,
-        isDashed,
-        severity: severityOf(id),
-      },
-    ];
-  });
-  const textOptions = { hasMetrics: !isSketch, isQuiet: !hasAllNumbers, hitRatio: null, isCut: false };
-  const edges = new Map(
-    [...visibleEdges].map(([id, edge]) => {
-      const merged = groups.merged.get(id);
-      const hasWrites = journey ? journey.isWrite && journey.path.edgeIds.has(id) : "any";
-      const label =
-        merged === undefined
-          ? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites }).label
-          : mergedEdgeLabel(merged, isSketch);
-      const rate = hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
-      const text = joinNonEmpty([rate !== null && formatRate(rate), label], ", ");
-      return [id, { ...appearance.edgeStyle(edge), text }] as const;
-    }),
-  );
+  const containers = drawContainers(scene, { catalog, isContainer, zoom, lines, severityOf }, backdrop);
+  const edges = Array.from(groups.design.edges.values(), (edge) => appearance.drawnEdge(edge, textScale, !isOverview));
   const cards = [...scene.nodeBoxes].flatMap(([id, box]) => {
     const node = scene.design.nodes.get(id);
     const kind = kindOf(id);
     if (node === undefined || kind === undefined) return [];
     const drawn = appearance.drawnCard(node, kind);
     const ids = [id, ...idsOf(groups.members.get(id) ?? [])];
-    const step = groupStep(journey?.path, ids);
+    const step = edgeStepNumbers(design, catalog).size > 0 ? undefined : groupStep(journey?.path, ids);
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
     return [
       {
@@ -240,64 +193,54 @@ export function drawDiagram(
     cards.map(({ node, card, step }) => [node.id, cardDecorations(card, step !== undefined, level)]),
   );
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
-  const shapes = new Map(
-    [...(isOverview ? [] : edges)].flatMap(([id, { text }]) =>
-      text === "" ? [] : [[id, labelShapes(text, textScale)] as const],
-    ),
-  );
   const decorationBounds = cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id)));
   const obstacles = [
     ...scene.nodeBoxes.values(),
     ...decorationBounds,
-    ...containers.map(({ titleBounds }) => titleBounds),
+    ...containers.map(({ titleBounds }) => withBadge(titleBounds)),
     ...scene.annotations.flatMap(({ annotation, box }) =>
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
   ];
-  const labels = placeLabels(routes, shapes, obstacles, textScale === 1 ? "cover" : "leave-out");
+  const edgeContext = { routes, cards: scene.nodeBoxes, decorationsOf, obstacles, palette: backdrop, zoom, textScale };
+  const { below, above, labels, boxes: edgeBoxes, omittedLabels } = drawEdges(edges, edgeContext);
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card, severity, step, rows } = drawn;
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
     const cardSvg = drawCard(box, drawn, { level, isSketch, severity, journeyRole, rows }, palette);
-    const anchor = options.anchors?.get(node.id);
+    const anchor = isShape(node) ? undefined : options.anchors?.get(node.id);
     const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
     return [
-      ...(node.highlight === undefined ? [] : [drawHighlight(box, swatchOf(node.highlight, backdrop))]),
       anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
       step === undefined ? "" : drawStepBadge(box, step, palette),
     ];
   });
 
-  const subjects = { level, cards, containers, edges: [...edges.values()], journeyName: journey?.name ?? null };
+  const subjects = {
+    level,
+    cards: cards.filter(({ node }) => !isShape(node)),
+    containers,
+    edges,
+    journeyName: journey?.name ?? null,
+  };
+  const drawLayer = (layer: number): readonly string[] =>
+    scene.annotations.flatMap((item) => {
+      if (annotationLayer(item.annotation) !== layer) return [];
+      return item.points === undefined
+        ? drawAnnotation(item, backdrop, textScale)
+        : marksToSvg(arrowMarks(item.annotation, item.points, backdrop, 1 / zoom));
+    });
   const body = [
     `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
-    ...containers.map((container) => drawContainer(container, 1 / zoom, backdrop)),
-    ...scene.annotations.map((annotation) => drawAnnotation(annotation, backdrop, textScale)),
-    ...[...routes]
-      .sort(ascending(([id]) => edgeLayers[edges.get(id)?.state ?? "normal"]))
-      .map(([id, { points, sharedEnd, branch }]) => {
-        const [style, target = ""] = [edges.get(id), visibleEdges.get(id)?.target];
-        const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
-        return style === undefined ? "" : drawEdge(line, { ...style, sharedEnd, branch }, backdrop, 1 / zoom);
-      }),
-    ...[...labels.values()].map((placement) => drawLeaderLine(placement, backdrop)),
+    ...containers.map(({ svg }) => svg),
+    ...drawLayer(layers.frame),
+    ...drawLayer(layers.image),
+    ...below,
     ...nodeElements,
-    ...[...edges].map(([id, { text, state }]) => {
-      const placement = labels.get(id);
-      return placement === undefined ? "" : drawEdgeLabel(text, placement, state === "over", palette);
-    }),
+    ...above,
+    ...drawLayer(layers.note),
   ];
-  const extent = boundingBoxOf([
-    scene.bounds,
-    ...decorationBounds,
-    ...lines.flat().map((point) => ({ ...point, width: 0, height: 0 })),
-    ...[...labels.values()].map(({ center, shape: { width, height } }) => ({
-      x: center.x - width / 2,
-      y: center.y - height / 2,
-      width,
-      height,
-    })),
-  ]);
+  const extent = boundingBoxOf([scene.bounds, ...decorationBounds, ...edgeBoxes]);
   return {
     body: joinNonEmpty(body, "\n"),
     bounds: scene.bounds,
@@ -311,45 +254,13 @@ export function drawDiagram(
         ? annotation
         : [],
     ),
-    omittedLabels: [...visibleEdges.values()].flatMap(({ id, source, target }) =>
-      shapes.has(id) && !labels.has(id) ? { source, target, label: edges.get(id)?.text ?? "" } : [],
-    ),
+    omittedLabels,
   };
 }
 
 /** A focus always has a title, so that readers don't take the image for the whole design. */
 function titleOf({ title = "", focus }: RenderOptions): string {
   return focus ? `${title}\nFocus: ${focus.subject}, ${focus.extent}` : title;
-}
-
-interface DrawnContainer {
-  readonly box: Box;
-  readonly name: string;
-  readonly title: string;
-  readonly titleSize: number;
-  readonly titleBounds: Box;
-  readonly kind: string;
-  /** The fill attributes. */
-  readonly fill: string;
-  readonly isDashed: boolean;
-  readonly severity: Severity | null;
-}
-
-function drawContainer(container: DrawnContainer, lineWidth: number, palette: DiagramPalette): string {
-  const { box, kind, name, title, titleSize: size, titleBounds, fill, isDashed, severity } = container;
-  const { x, y } = titleBounds;
-  return [
-    name === title ? "<g>" : `<g><title>${escapeXml(name)}</title>`,
-    svgRect(
-      box,
-      16,
-      `${fill} stroke="${palette.containerLine}" stroke-width="${num(lineWidth)}"${isDashed ? ` stroke-dasharray="${num(3 * lineWidth)}"` : ""}`,
-    ),
-    `<g transform="translate(${num(x)} ${num(y + 2)}) scale(${num(size / 24)})">${iconStrokes(icons.get(kind) ?? "", palette.muted)}</g>`,
-    svgText(x + titleIconWidth(size), y + size, title, { size, ink: palette.muted }),
-    severity === null ? "" : drawRiskIcon({ x: x + titleBounds.width + 6, y: y + 2 }, severity, palette),
-    "</g>",
-  ].join("");
 }
 
 function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDetailLevel): CardDecorations {
@@ -360,16 +271,4 @@ function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDeta
     hasTag: tagOf(card) !== null,
     ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
   };
-}
-
-/** Draws the highlight around a node. */
-function drawHighlight(
-  { x, y, width, height }: Box,
-  { fill, ink }: { readonly fill: string; readonly ink: string },
-): string {
-  return svgRect(
-    { x: x - 5.5, y: y - 5.5, width: width + 11, height: height + 11 },
-    15,
-    `fill="${fill}" stroke="${ink}"`,
-  );
 }

@@ -7,9 +7,9 @@ import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { annotationSize } from "./annotation-text.ts";
 import type { Box, LineSegment } from "./box.ts";
-import { pointBox, zeroPoint } from "./box.ts";
+import { zeroPoint } from "./box.ts";
 import { collapsedViewOf } from "./collapsed-view.ts";
-import { arrowSegment } from "./free-arrow.ts";
+import { arrowBoxes, arrowRoute } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
 
 /** The geometry of a diagram, in absolute canvas units. Items that a collapsed group hides have no box. */
@@ -30,10 +30,19 @@ export interface Scene {
 export interface SceneAnnotation {
   readonly annotation: Annotation;
   readonly box: Box;
-  /** The line of an arrow, or the leader line of a pinned note. */
+  /** The ends of an arrow, or the leader line of a pinned note. */
   readonly line?: LineSegment;
+  /** The whole line of an arrow. */
+  readonly points?: readonly Position[];
   /** The image for an image annotation, if the design contains it. */
   readonly image?: DesignImage;
+}
+
+/** The z-order, regardless of nesting. Containers are behind all of these. */
+export const layers = { frame: 400, image: 450, edge: 500, component: 1000, note: 1050, selectedEdge: 1100 } as const;
+
+export function annotationLayer({ type }: Annotation): number {
+  return layers[type === "frame" || type === "image" ? type : "note"];
 }
 
 /** Computes the absolute bounds of all nodes and annotations. Nodes without a position get the grid layout. */
@@ -69,8 +78,11 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
         boxed === undefined || pinnedNodeBox === undefined ? null : noteLeaderLine(boxed.box, pinnedNodeBox);
       return boxed === undefined ? [] : [leaderLine === null ? boxed : { ...boxed, line: leaderLine }];
     }
-    const line = arrowSegment(annotation, absolutePosition(placed, annotation.id) ?? zeroPoint, boxOf);
-    return line === null ? [] : [{ annotation, box: boundingBoxOf(line.map(pointBox)), line }];
+    const origin = absolutePosition(placed, annotation.id) ?? zeroPoint;
+    const points = arrowRoute(annotation, origin, boxOf, (id) => placed.nodes.get(id))?.points;
+    if (points === undefined) return [];
+    const line = [points[0] ?? origin, points.at(-1) ?? origin] as const;
+    return [{ annotation, box: boundingBoxOf(arrowBoxes(annotation, points)), line, points }];
   });
   return {
     design: whole,
@@ -91,9 +103,9 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
   };
 }
 
-/** Edges route around notes only. Text can label an edge, and frames and images render behind edges. */
-export function isObstacle({ type }: Annotation): boolean {
-  return type === "note";
+/** Edges route around notes, tables, and text of three lines or more. Shorter text can label an edge. */
+export function isObstacle({ type, shows, text = "" }: Annotation): boolean {
+  return type === "note" || shows !== undefined || (type === "text" && /\n.*\n/.test(text));
 }
 
 function annotationBox(annotation: Annotation, at: Position): Box {
