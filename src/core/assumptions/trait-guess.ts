@@ -1,6 +1,7 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { connectionName, recordName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { isShape, touchesShape, withoutShapes } from "#src/core/design/style/shapes.ts";
 import { type TraitId, traitIds } from "#src/core/design/traits.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
@@ -11,9 +12,10 @@ import { type Guess, traitGuessTypes } from "./guess.ts";
 
 /** Returns the traits that can have an effect on this component, connection, or journey. */
 export function applicableTraits(design: Design, owner: TraitOwner): readonly TraitId[] {
+  if ("kind" in owner ? isShape(owner) : "target" in owner && touchesShape(design, owner)) return [];
   const applies: Partial<Record<TraitId, boolean>> =
     "kind" in owner
-      ? nodeApplicability(design, owner)
+      ? nodeApplicability(withoutShapes(design), owner)
       : "target" in owner
         ? edgeApplicability(design.nodes.get(owner.source), design.nodes.get(owner.target))
         : { staticContent: owner.operation !== "write", confirmedWrites: owner.operation === "write" };

@@ -1,6 +1,7 @@
 import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
+import { settleShapes } from "#src/core/design/style/shapes.ts";
 import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
@@ -17,7 +18,8 @@ import { createSketch, guess, retract, type SketchEdge } from "./sketch.ts";
  * Unchanged records, and an unchanged design, keep their object identity. After an edit, use `updateGuesses`.
  * @param fixedMixes IDs of the clients whose guessed read and write mix stays as it is
  */
-export function inferTraffic(design: Design, fixedMixes: ReadonlySet<string> = new Set()): Design {
+export function inferTraffic(drawn: Design, fixedMixes: ReadonlySet<string> = new Set()): Design {
+  const design = settleShapes(drawn);
   if (!allowsGuesses(design)) return design;
   const { journeys: confirmed, rates } = findSingleRates(design);
   const sketch = createSketch(design, [...confirmed.values()]);
@@ -46,8 +48,8 @@ export function inferTraffic(design: Design, fixedMixes: ReadonlySet<string> = n
   }
 
   const tables = {
-    nodes: reuse(design.nodes, [...sketch.nodes.values()].map(completeNode)),
-    edges: reuse(design.edges, sketch.edges.map(completeEdge)),
+    nodes: update(design.nodes, [...sketch.nodes.values()].map(completeNode)),
+    edges: update(design.edges, sketch.edges.map(completeEdge)),
     journeys: reuse(design.journeys, [...journeys.values()]),
   };
   const isSame = tables.nodes === design.nodes && tables.edges === design.edges && tables.journeys === design.journeys;
@@ -81,6 +83,11 @@ function completeEdge({ record, values, rules }: SketchEdge): DesignEdge {
     guessed: Object.fromEntries(rules),
     ...(typeof drawnOnly === "boolean" && { drawnOnly }),
   };
+}
+
+/** Keeps the records that the sketch leaves out, which are shapes and their connections. */
+function update<Item extends { readonly id: string }>(before: Table<Item>, after: readonly Item[]): Table<Item> {
+  return reuse(before, after.length === before.size ? after : [...indexById([...before.values(), ...after]).values()]);
 }
 
 function reuse<Item extends { readonly id: string }>(before: Table<Item>, after: readonly Item[]): Table<Item> {

@@ -7,6 +7,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeRule } from "./rule-ids.ts";
 import { type Tokens, tokenize } from "./tokens.ts";
@@ -56,6 +57,7 @@ export function createSketch(
   const sources = new Set(journeys.map(({ source }) => source));
   const sketchNodes = new Map<string, SketchNode>();
   for (const record of nodes.values()) {
+    if (isShape(record)) continue;
     sketchNodes.set(record.id, {
       record,
       name: tokenize(recordName(record)),

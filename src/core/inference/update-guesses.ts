@@ -1,5 +1,6 @@
 import type { Design, DesignEdge, DesignNode, JsonValue, Table } from "#src/core/design/document.ts";
 import { type Guessable, guessedValues, userSettings } from "#src/core/design/guesses.ts";
+import { settleShapes } from "#src/core/design/style/shapes.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { inferTraffic } from "./infer-traffic.ts";
@@ -9,7 +10,8 @@ import { forwards, roleOf } from "./sketch.ts";
  * Reruns inference after an edit, but changes a stored guess only if the edit changes what the rules would guess. Other
  * guesses stay, even if an earlier release made them.
  */
-export function updateGuesses(before: Design, edited: Design): Design {
+export function updateGuesses(before: Design, drawn: Design): Design {
+  const edited = settleShapes(drawn);
   const inferred = inferTraffic(edited);
   if (inferred === edited) return edited;
   const unedited = inferTraffic(before);

@@ -7,6 +7,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
@@ -46,7 +47,9 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
   const editor = useJourneyEditor(stored);
   const { journey, change, write } = editor;
   const { id, name = id, availabilityTarget } = journey;
-  const sources = [...design.nodes.values()].filter(({ kind }) => catalog.get(kind)?.isContainer === false);
+  const sources = [...withoutShapes(design).nodes.values()].filter(
+    ({ kind }) => catalog.get(kind)?.isContainer === false,
+  );
   return (
     <>
       <InspectorSection title="Traffic">

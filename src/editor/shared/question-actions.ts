@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { questionOf, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
@@ -14,7 +15,7 @@ import { planSettingsSlice, scalingBlockerSlice } from "../ui-store/scaling-slic
 import { uiStore } from "../ui-store/ui-store.ts";
 import { useRegisteredActions, useSession, useSessionCommands } from "../ui-store/use-session.ts";
 
-const kindOf = (design: Design, id: string) => kindOfNode(design, catalog, id);
+const kindOf = (design: Design, id: string) => kindOfNode(withoutShapes(design), catalog, id);
 const canFail = (design: Design, id: string): boolean => (kindOf(design, id)?.role ?? "source") !== "source";
 
 /** Returns the one selected component, zone, or region, unless it's a client. */

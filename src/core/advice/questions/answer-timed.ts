@@ -3,6 +3,7 @@ import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
@@ -88,7 +89,7 @@ function targetLabels(design: Design, effects: readonly ScenarioEffect[]): Reado
     effects.flatMap(({ type, target, amount }) =>
       type === "traffic" || type === "scale"
         ? []
-        : [...design.nodes.values()]
+        : [...withoutShapes(design).nodes.values()]
             .filter((node) => isTargetedBy(design, node, target))
             .map(({ id }) => [id, type !== "down" ? labels[type] : amount ? `${amount} down` : "Down"] as const),
     ),
@@ -237,7 +238,7 @@ function notesOf(
     return overloaded.length > 1 && value > 1.01 * capacity && value < 0.95 * demand ? node : [];
   });
   const isAuto = (id: string): boolean => itemById(timed.normal.loads(), id)?.autoSized === true;
-  const callers = new Set([...design.edges.values()].map(({ source }) => source));
+  const callers = new Set([...withoutShapes(design).edges.values()].map(({ source }) => source));
   const throttled = overloaded.flatMap(({ id, limitBasis }) => (limitBasis && callers.has(id) ? id : []));
   return [
     ...manuallyPromoted(timed).map(

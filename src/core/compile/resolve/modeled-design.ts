@@ -1,24 +1,26 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 
 const modeledDesigns = new WeakMap<Design, Design>();
 
 /**
- * Returns the design without its display-only edges, which add no load, loops, or failures. The result is memoized, and
- * is the input object if there are no such edges.
+ * Returns the design without its shapes and display-only edges, which add no load, loops, or failures. The result is
+ * memoized, and is the input object if it has none.
  */
 export function modeledDesign(design: Design): Design {
   return getOrCreate(modeledDesigns, design, () => {
-    const modeledEdges = [...design.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
-    return modeledEdges.length === design.edges.size ? design : { ...design, edges: new Map(modeledEdges) };
+    const components = withoutShapes(design);
+    const edges = [...components.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
+    return edges.length === components.edges.size ? components : { ...components, edges: new Map(edges) };
   });
 }
 
-/** Maps the edge indices in error paths from the modeled design back to the full design. */
+/** Maps the indices in error paths from the modeled design back to the full design. */
 export function remapErrorPaths(design: Design, errors: readonly Problem[]): readonly Problem[] {
-  const edgeIndices = [...design.edges.values()].flatMap(({ drawnOnly }, index) => (drawnOnly === true ? [] : [index]));
-  return errors.map((error) => ({
-    ...error,
-    path: error.path.replace(/^\$\.edges\[(\d+)\]/, (_, index: string) => `$.edges[${edgeIndices[Number(index)]}]`),
-  }));
+  const remap = (_: string, table: "nodes" | "edges", index: string): string => {
+    const id = [...modeledDesign(design)[table].keys()][Number(index)];
+    return `$.${table}[${[...design[table].keys()].indexOf(id ?? "")}]`;
+  };
+  return errors.map((error) => ({ ...error, path: error.path.replace(/^\$\.(nodes|edges)\[(\d+)\]/, remap) }));
 }

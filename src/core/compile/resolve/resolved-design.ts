@@ -3,6 +3,7 @@ import type { ComponentKind, EdgeHints, ServingSettings } from "#src/core/compon
 import type { VendorQuota } from "#src/core/component-api/managed-service.ts";
 import type { Design, DesignEdge, DesignNode, Problem, Table } from "#src/core/design/document.ts";
 import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import type { CacheConfig, ComputedCache } from "#src/core/engine/caching/cache-config.ts";
 import type { CircuitBreaker } from "#src/core/engine/model/analysis-model.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -171,7 +172,7 @@ export function resolveNodes(design: Design, catalog: Catalog): Result<readonly 
         message: `Unknown component type "${node.kind}".`,
         expected: "a component type from the catalog",
       });
-    } else {
+    } else if (!isShape(node)) {
       const rawSettings = node.settings ?? noSettings;
       const errors = kind.check(rawSettings);
       if (errors.length > 0) {

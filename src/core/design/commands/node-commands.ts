@@ -7,6 +7,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { withCurrentCalibration } from "../measurements.ts";
 import { childrenOf } from "../queries.ts";
 import { adjustNodeRanges } from "../ranges.ts";
+import { isShape, settleShapes } from "../style/shapes.ts";
 import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
 import { addRecord, setNodeField, withRecord } from "./edit-record.ts";
 import { nodeCheck } from "./record-checks.ts";
@@ -42,7 +43,8 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   // Discard the inferred settings, because they were inferred for the old kind.
   const base = kind === node.kind ? node : omit(node, "product");
   const withoutSettings = omit(node.guessed === undefined ? base : { ...base, guessed: {} }, "settings");
-  const rest = kinds.isContainer(kind) ? withoutSettings : omit(omit(withoutSettings, "size"), "collapsed");
+  const isSameSort = kinds.isContainer(kind) === kinds.isContainer(node.kind);
+  const rest = isSameSort ? withoutSettings : omit(omit(withoutSettings, "size"), "collapsed");
   const carriedOver = Object.entries(userSettings(node)).filter(([key]) => keep?.includes(key) ?? true);
   const accepted = kinds.has(kind) ? compatibleSettings(kind, Object.fromEntries(carriedOver), kinds) : {};
   const changed = adjustNodeRanges(
@@ -52,9 +54,9 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   const errors = new ValidationErrorList();
   checkKind({ path, fields: { ...changed } }, kinds, errors);
   return applyIfValid(errors, () =>
-    kind === node.kind && keep === undefined && !isGuessed(node, "kind")
+    kind === node.kind && keep === undefined && !isGuessed(node, "kind") && !isShape(node)
       ? design
-      : withRecord(design, "nodes", changed),
+      : settleShapes(withRecord(design, "nodes", changed), id),
   );
 };
 

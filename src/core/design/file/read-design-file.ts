@@ -11,6 +11,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
 import { forEachTable } from "../queries.ts";
+import { settleShapes } from "../style/shapes.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape } from "./check-shape.ts";
 import { normalizeDesign } from "./normalize-design.ts";
@@ -86,7 +87,7 @@ function readValue(
   const file = checkShape(designFileSchema, value, [], errors);
   checkReferences(value, kinds, errors);
   if (errors.all.length > 0) return fail(errors.all);
-  return succeed({ design: toDesign(required(file, "the validated file")), notes: warnings });
+  return succeed({ design: settleShapes(toDesign(required(file, "the validated file"))), notes: warnings });
 }
 
 /** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */

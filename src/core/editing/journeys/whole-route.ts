@@ -4,6 +4,7 @@ import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { joinsPrevious, mapListedCalls, type Route, type RouteCall } from "#src/core/design/route.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
@@ -50,7 +51,8 @@ interface OffRoute {
 
 const offRoute = new WeakMap<Design, OffRoute>();
 
-export function findOffRoute(design: Design): OffRoute {
+export function findOffRoute(drawn: Design): OffRoute {
+  const design = withoutShapes(drawn);
   return getOrCreate(offRoute, routingDesignOf(design), () => {
     const connections = [...design.edges.values()]
       .map((edge) => ({ edge, choices: joinChoicesOf(design, edge) }))

@@ -4,6 +4,7 @@ import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { definedFields, findById, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
@@ -140,7 +141,7 @@ export function appliesTo(design: Design, choice: EffectChoice, id: string): boo
   const { targetType } = effectChoices[choice];
   if (targetType === "edge") return design.edges.has(id) && design.edges.get(id)?.drawnOnly !== true;
   if (targetType === "container" && spreadZonesOf(design).includes(id)) return true;
-  const node = design.nodes.get(id);
+  const node = withoutShapes(design).nodes.get(id);
   const kind = catalog.get(node?.kind ?? "");
   if (targetType === null || node === undefined || kind === undefined) return false;
   // The outage of an empty group would report no errors, as if the design had survived it.

@@ -1,4 +1,5 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { once } from "#src/core/util/once.ts";
 import { withJourneyKeywords } from "../questions/journey-keywords.ts";
@@ -34,7 +35,7 @@ export function analyzeRequest(
 ): AnalyzedDesign | null {
   const { roles } = question;
   const journeyIds = [...spec.journeys.keys()];
-  const required = applySpec(drawn, spec);
+  const required = applySpec(withoutShapes(drawn), spec);
   if (roles === undefined) return analyzeForEvaluation(required, journeyIds, effects);
 
   const typed = withThirdParties(required, roles);

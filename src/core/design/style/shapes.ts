@@ -1,0 +1,68 @@
+import { definedFields, getOrCreate, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
+import type { Design, DesignEdge, DesignNode } from "../document.ts";
+import { centerOf, topLeftOf } from "../geometry/box.ts";
+import { userSettings } from "../guesses.ts";
+import { nodeSize } from "../node-sizes.ts";
+import { withoutBrokenCalls } from "../route.ts";
+
+export function isShape(node: DesignNode | undefined): boolean {
+  return node?.shape !== undefined;
+}
+
+/** A shape's connection is stored as display-only, but it looks like an ordinary one. */
+export function touchesShape({ nodes }: Pick<Design, "nodes">, edge: Pick<DesignEdge, "source" | "target">): boolean {
+  return isShape(nodes.get(edge.source)) || isShape(nodes.get(edge.target));
+}
+
+const shapeless = new WeakMap<Design, Design>();
+
+/** Returns the design without its shapes and their connections. It's the input object if there are none. */
+export function withoutShapes(design: Design): Design {
+  return getOrCreate(shapeless, design, () => {
+    const nodes = [...design.nodes].filter(([, node]) => !isShape(node));
+    if (nodes.length === design.nodes.size) return design;
+    const edges = [...design.edges].filter(([, edge]) => !touchesShape(design, edge));
+    return { ...design, nodes: new Map(nodes), edges: new Map(edges) };
+  });
+}
+
+/**
+ * Keeps traffic away from shapes: they have no guesses, and their connections are display-only. A shape that got a type
+ * or a journey becomes a component, and inference then decides what its connections carry.
+ * @param plainBoxId A shape that becomes a component even if it keeps the type of a plain box.
+ */
+export function settleShapes(design: Design, plainBoxId?: string): Design {
+  const shapes = [...design.nodes.values()].filter(isShape);
+  if (shapes.length === 0) return design;
+  const liveIds = new Set([plainBoxId, ...[...design.journeys.values()].map(({ source }) => source)]);
+  const nodes = new Map(design.nodes);
+  for (const node of shapes) {
+    const { guessed, ...unguessed } = node;
+    if (node.kind !== "undecided" || liveIds.has(node.id)) nodes.set(node.id, asComponent(node));
+    else if (guessed !== undefined) nodes.set(node.id, unguessed);
+  }
+  const edges = new Map(design.edges);
+  for (const edge of design.edges.values())
+    if (touchesShape(design, edge)) edges.set(edge.id, touchesShape({ nodes }, edge) ? asIdle(edge) : asLive(edge));
+  const isSame = sameEntries(nodes, design.nodes) && sameEntries(edges, design.edges);
+  return isSame ? design : withoutBrokenCalls({ ...design, nodes, edges });
+}
+
+/** The card has the shape's center, and at least the default size. */
+function asComponent(node: DesignNode): DesignNode {
+  const { shape: _shape, textSize: _textSize, align: _align, dash: _dash, size: before = nodeSize, ...rest } = node;
+  const size = { width: Math.max(before.width, nodeSize.width), height: Math.max(before.height, nodeSize.height) };
+  const position = node.position && topLeftOf(centerOf({ ...node.position, ...before }), size);
+  return { guessed: {}, ...rest, size, ...definedFields({ position }) };
+}
+
+function asIdle(edge: DesignEdge): DesignEdge {
+  const { guessed, settings: _, ...bare } = edge;
+  if (edge.drawnOnly === true && guessed === undefined) return edge;
+  return { ...bare, ...definedFields({ settings: nonEmpty(userSettings(edge)) }), drawnOnly: true };
+}
+
+/** Hands a connection that no longer touches a shape over to inference, like one that was just drawn. */
+export function asLive({ drawnOnly: _, ...edge }: DesignEdge): DesignEdge {
+  return { guessed: {}, ...edge };
+}
