@@ -1,14 +1,13 @@
 import { recordName } from "#src/core/design/names.ts";
-import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
-import type { Command, DesignEdge, DesignNode, JsonValue, PinnedSegment, Table } from "../document.ts";
+import type { Command, DesignEdge, DesignNode, JsonValue, Table } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { callsFrom } from "../queries.ts";
 import { label } from "../schema-builders.ts";
 import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId, withField } from "./command-result.ts";
-import { addRecord, updateRecord, withRecord } from "./edit-record.ts";
+import { addRecord, withRecord } from "./edit-record.ts";
 import { edgeCheck } from "./record-checks.ts";
 
 /** Appends an edge. By default, it becomes the last call that its source makes. */
@@ -98,12 +97,3 @@ export const reorderEdge: Command<ReorderEdgeArgs> = (design, { id, index }) => 
   }
   return succeed({ ...design, edges });
 };
-
-interface PinSegmentsArgs {
-  readonly id: string;
-  /** All pinned segments, from source to target. If the list is empty, the edge is routed automatically. */
-  readonly route: readonly PinnedSegment[];
-}
-
-export const pinSegments: Command<PinSegmentsArgs> = (design, { id, route }) =>
-  updateRecord(design, "edges", id, (edge) => withField(edge, "route", nonEmpty(route)));

@@ -5,12 +5,14 @@ import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../do
 import { edgeSettingFields } from "../edge-settings.ts";
 import { checkId } from "../file/check-id.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
-import { offsetBetween, zeroPoint } from "../geometry/box.ts";
+import { centerOf, offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { confirmGuesses, isGuessed } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
+import { nodeSize } from "../node-sizes.ts";
 import { absolutePosition, callsFrom, isCacheCondition } from "../queries.ts";
 import { adjustEdgeRanges } from "../ranges.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from "../route.ts";
+import { asLive, isShape, touchesShape } from "../style/shapes.ts";
 import { applyIfValid, omit, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
 import { withRecord } from "./edit-record.ts";
@@ -29,14 +31,15 @@ interface ReconnectEdgeArgs {
 export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, target, kinds }) => {
   const edge = design.edges.get(id);
   if (edge === undefined) return rejectUnknownId("edges", id);
-  const changed = { ...omit(edge, "route"), source: source ?? edge.source, target: target ?? edge.target };
+  const changed = withEnds(edge, source ?? edge.source, target ?? edge.target);
   const errors = new ValidationErrorList();
   const path = recordPath(design, "edges", id);
   checkId(changed.source, [...path, "source"], design.nodes, "node", errors);
   checkId(changed.target, [...path, "target"], design.nodes, "node", errors);
   return applyIfValid(errors, () => {
     if (changed.source === edge.source && changed.target === edge.target) return design;
-    const moved = withRecord(design, "edges", markDrawnOnlyIfInvalid(design, changed, kinds));
+    const released = touchesShape(design, edge) && !touchesShape(design, changed) ? asLive(changed) : changed;
+    const moved = withRecord(design, "edges", markDrawnOnlyIfInvalid(design, released, kinds));
     return withoutBrokenCalls(
       handOverCalls(moved, edge, changed.source, (calls) =>
         calls.map(({ parallel: _, condition: __, of: ___, ...call }) => call),
@@ -44,6 +47,16 @@ export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, 
     );
   });
 };
+
+/** Keeps the line's style, and the side of an end that stays. The rest of its geometry was for the old ends. */
+function withEnds(edge: DesignEdge, source: string, target: string): DesignEdge {
+  const { route: _route, bend: _bend, labelAt: _labelAt, sourceSide, targetSide, ...rest } = edge;
+  const sides = definedFields({
+    sourceSide: source === edge.source ? sourceSide : undefined,
+    targetSide: target === edge.target ? targetSide : undefined,
+  });
+  return { ...rest, ...sides, source, target };
+}
 
 /** In each route that uses an edge and lists `nextCaller`, appends that caller's part of the edge's calls. */
 function handOverCalls(
@@ -74,8 +87,15 @@ export const reverseEdge: Command<{ readonly id: string; readonly kinds: KindDir
 };
 
 export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindDirectory): ReversedEdge {
-  const { source, target, settings = {}, route = [] } = edge;
-  const swapped = { ...omit(omit(edge, "settings"), "route"), source: target, target: source };
+  const { source, target, settings = {}, route = [], bend, labelAt } = edge;
+  // The line and its label stay where they are.
+  const geometry = definedFields({
+    sourceSide: edge.targetSide,
+    targetSide: edge.sourceSide,
+    bend: bend && -bend,
+    labelAt: labelAt === undefined ? undefined : Number((1 - labelAt).toFixed(4)),
+  });
+  const swapped = { ...withEnds(omit(edge, "settings"), target, source), ...geometry };
   const droppedNames = findDroppedSettings(design, edge);
   const remaining: Settings = Object.fromEntries(Object.entries(settings).filter(([name]) => !droppedNames.has(name)));
   const changed: DesignEdge = {
@@ -105,10 +125,9 @@ function findDroppedSettings(design: Design, { id, target, settings = {} }: Desi
 
 /** Reverses the pinned segments and makes them relative to the center of the new source. */
 function reverseRoute(design: Design, { source, target }: DesignEdge, route: readonly PinnedSegment[]) {
-  const from = absolutePosition(design, source) ?? zeroPoint;
-  const to = absolutePosition(design, target) ?? zeroPoint;
-  // Nodes have a uniform size, so the offset between their centers equals the offset between their corners.
-  const offset = offsetBetween(to, from);
+  const centerOfNode = (id: string) =>
+    centerOf({ ...(absolutePosition(design, id) ?? zeroPoint), ...(design.nodes.get(id)?.size ?? nodeSize) });
+  const offset = offsetBetween(centerOfNode(target), centerOfNode(source));
   return route
     .toReversed()
     .map((segment) => ("x" in segment ? { x: segment.x + offset.x } : { y: segment.y + offset.y }));
@@ -124,21 +143,25 @@ export interface InsertInEdgeArgs {
 }
 
 /**
- * Splits an edge at a node. The first edge keeps the name and settings, and the second gets defaults. Both are routed
- * automatically.
+ * Splits an edge at a node. The first edge keeps the name and settings, and the second gets defaults. Both keep the
+ * line's style, and are routed automatically.
  */
 export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, secondId, kinds }) => {
   const edge = design.edges.get(id);
   if (edge === undefined) return rejectUnknownId("edges", id);
   if (!design.nodes.has(node)) return rejectUnknownId("nodes", node);
-  const first: DesignEdge = { ...omit(edge, "route"), target: node };
+  const { color, line, dash, weight, heads, textSize, targetSide } = edge;
+  // A half that no longer touches a shape carries traffic.
+  const whole = touchesShape(design, edge) ? asLive(edge) : edge;
+  const first = withEnds(whole, edge.source, node);
   const split = withRecord(design, "edges", first);
-  const isDrawnOnly = edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
+  const isDrawnOnly = whole.drawnOnly === true && !isGuessed(edge, "drawnOnly");
   const second: DesignEdge = {
     id: secondId,
     source: node,
     target: edge.target,
-    ...(edge.guessed !== undefined && { guessed: {} }),
+    ...definedFields({ color, line, dash, weight, heads, textSize, targetSide }),
+    ...(whole.guessed !== undefined && { guessed: {} }),
     ...(isDrawnOnly && { drawnOnly: true }),
   };
   const added = addEdge(split, { edge: markDrawnOnlyIfInvalid(split, second, kinds) });
@@ -179,6 +202,7 @@ export function invalidCallReason(
 ): string | null {
   const [from, to] = [design.nodes.get(source), design.nodes.get(target)];
   const nameOf = (node: typeof from) => node?.name ?? node?.id ?? "";
+  if (isShape(from) || isShape(to)) return "A shape carries no traffic until it has a type.";
   if (kinds.isSource(to?.kind ?? "")) return "A client can't receive calls.";
   const container = [from, to].find((node) => kinds.isContainer(node?.kind ?? ""));
   if (container !== undefined) return `${nameOf(container)} is a group, so it can't make or receive calls.`;
