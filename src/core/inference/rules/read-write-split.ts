@@ -109,7 +109,15 @@ export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRat
     const guessed = { operation: singleRateRule };
     if (mix !== "both") {
       const operation = mix === "writes" ? ({ operation: "write" } as const) : {};
-      result.set(journey.id, { ...reads, ...nameFor(journey, mix), ...operation, ratePerSecond: total, guessed });
+      const numbered = writeJourney?.numbered && { numbered: true };
+      result.set(journey.id, {
+        ...reads,
+        ...nameFor(journey, mix),
+        ...operation,
+        ...numbered,
+        ratePerSecond: total,
+        guessed,
+      });
       result.delete(writeJourneyId);
       continue;
     }
@@ -122,7 +130,11 @@ export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRat
       guessed: { ...guessed, ratePerSecond: singleRateRule },
     });
     result.set(writeJourneyId, {
-      ...(writeJourney ?? { ...omit(reads, "measurements"), id: writeJourneyId, name: writeJourneyName(journey) }),
+      ...(writeJourney ?? {
+        ...omit(omit(reads, "measurements"), "numbered"),
+        id: writeJourneyId,
+        name: writeJourneyName(journey),
+      }),
       operation: "write",
       ratePerSecond: writes,
       guessed: { operation: writeShareRule, ratePerSecond: singleRateRule },
