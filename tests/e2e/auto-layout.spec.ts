@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { generateSketch } from "../support/realistic/generate-sketch.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { wheelZoomTo } from "./support/canvas.ts";
+import { componentNodes, openEmptyDesign, settledBoxOf, wheelZoomTo } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -45,6 +45,42 @@ test("auto layout fits 60 legible names at 1920×1080 with the pane closed", { t
   await dropFile(page, "shop.line.txt", generateSketch(1, 60));
   await page.getByRole("button", { name: "Analyze", pressed: true }).click();
   await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: "Auto layout" }).click();
+  await page.getByRole("menuitem", { name: "Lay out left to right" }).click();
   await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled({ timeout: 60_000 });
   await expect.poll(() => legibleNames(page)).toHaveLength(60);
+});
+
+test("a typed design stays in view until the user zooms in", { tag: "@prove" }, async ({ page }) => {
+  await openEmptyDesign(page);
+  const field = page.getByRole("textbox", { name: "Quick add" });
+  const type = async (lines: readonly string[]) => {
+    for (const line of lines) {
+      await field.fill(line);
+      await expect(page.getByText(/\d+ connections?/).first()).toBeVisible();
+      await field.press("Enter");
+    }
+    await field.press("Escape");
+  };
+  await type([
+    "mobile users 3k/s -> lb -> gateway",
+    "web users 1k/s -> lb",
+    "gateway -> auth service, post service, feed service, chat service, search service, media service",
+    "auth service -> session redis, user postgres",
+    "post service -> post cassandra, kafka, user postgres",
+    "feed service -> feed redis, post service, graph service",
+    "graph service -> neo4j",
+    "chat service -> chat cassandra, session redis, kafka",
+    "search service -> elasticsearch",
+    "media service -> s3",
+    "kafka -> fanout worker, index worker, push worker",
+    "fanout worker -> feed redis, graph service",
+    "index worker -> elasticsearch",
+    "push worker -> apns",
+  ]);
+  await expect(componentNodes(page)).toHaveCount(24);
+  for (const card of await componentNodes(page).all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+
+  await wheelZoomTo(page, 1);
+  await type(["gateway -> billing service"]);
+  expect((await settledBoxOf(componentNode(page, "Billing service"))).width).toBeGreaterThan(150);
 });

@@ -34,6 +34,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
 
   await page.getByRole("button", { name: "Auto layout", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Lay out top to bottom" }).click();
   await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled();
   for (const worker of ["/assets/analysis.worker-", "/assets/elk-worker"]) {
     expect(workers).toContainEqual(expect.stringContaining(worker));

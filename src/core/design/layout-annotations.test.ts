@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { computeAutoLayout } from "./auto-layout.ts";
-import { moveNodes } from "./commands/move-nodes.ts";
+import { applyLayout, computeAutoLayout } from "./auto-layout.ts";
 import type { Annotation, Design } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import { itemBoxesOf, itemsInFrame } from "./frame-contents.ts";
@@ -15,15 +14,18 @@ const row = {
   sizes: new Map(),
 };
 
+const edge = { id: "e", source: "api", target: "db", line: "curved" } as const;
+
 async function layOut(...annotations: readonly Annotation[]): Promise<Design> {
   const nodes = [0, 1000].map((y) => ({ id: y === 0 ? "api" : "db", kind: "service", position: { x: 0, y } }));
   const design = {
     ...emptyDesign(),
     nodes: new Map(nodes.map((node) => [node.id, node])),
+    edges: new Map([["e", { ...edge, route: [{ x: 300 }], sourceSide: "left" as const, bend: 40, labelAt: 0.2 }]]),
     annotations: new Map(annotations.map((item) => [item.id, item])),
   };
   const placement = await computeAutoLayout(design, new Set(), isContainer, async () => row);
-  const moved = moveNodes(design, placement ?? { positions: new Map() });
+  const moved = applyLayout(design, placement ?? expect.fail("Nothing moved"));
   if (!moved.ok) throw new Error(moved.problem.message);
   return moved.value;
 }
@@ -57,4 +59,27 @@ test("distant text and locked frames stay in place", async () => {
   const title: Annotation = { id: "t", type: "text", text: "Shop", position: { x: 0, y: -300 } };
   const locked = { ...frame("locked", 50), locked: true };
   expect([...(await layOut(title, locked)).annotations.values()]).toEqual([title, locked]);
+});
+
+test("a connection keeps its style and loses its manual routing if an end moves", async () => {
+  expect((await layOut()).edges.get("e")).toEqual(edge);
+});
+
+const note = (x: number, y: number): Annotation => ({
+  id: "n",
+  type: "note",
+  position: { x, y },
+  size: { width: 160, height: 60 },
+});
+
+test("a legend stays on its side of the diagram", async () => {
+  expect((await layOut(note(294, 10))).annotations.get("n")?.position).toEqual({ x: 694, y: 10 });
+  expect((await layOut(note(0, 1176))).annotations.get("n")?.position).toEqual({ x: 0, y: 176 });
+});
+
+test("a note follows the component that its arrow points at, and stays off the connection", async () => {
+  const arrow: Annotation = { id: "a", type: "arrow", ends: [{ at: "n" }, { at: "db" }] };
+  const { x, y } = (await layOut(note(-900, 0), arrow)).annotations.get("n")?.position ?? expect.fail("No position");
+  expect(Math.hypot(x - 400, y)).toBeLessThan(200);
+  expect(y > 76 || y < -60).toBe(true);
 });

@@ -1,80 +1,114 @@
-import { ascending, lookUpAll } from "#src/core/util/collections.ts";
+import { ascending, lookUpAll, minBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { moveNodes } from "./commands/move-nodes.ts";
 import type { Annotation, Design, Position } from "./document.ts";
 import { itemBoxesOf, itemsInFrame } from "./frame-contents.ts";
-import { type Box, offsetBetween, overlaps } from "./geometry/box.ts";
-import { boundingBoxOf } from "./geometry/scene.ts";
+import { annotationSize } from "./geometry/annotation-text.ts";
+import {
+  areaOf,
+  type Box,
+  boxAround,
+  centerOf,
+  distanceBetween,
+  expandBox,
+  offsetBetween,
+  overlaps,
+  translate,
+  zeroPoint,
+} from "./geometry/box.ts";
+import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
-import type { Placement } from "./layout/grid-layout.ts";
-import { absolutePosition, positionIn } from "./queries.ts";
+import { spotGap } from "./layout/find-clear-spot.ts";
+import { countOverlaps, isMovableNote, placeNotes } from "./layout/place-notes.ts";
+import { rowGap } from "./node-sizes.ts";
+import { withPlacements } from "./placements.ts";
+import { positionIn } from "./queries.ts";
 
-/** A stroke or text this close to a component marks it, in canvas units. */
-const markDistance = 16;
-/** The space between a frame and its contents, in canvas units. The top has more, for the frame's title. */
-const framePadding = { side: 24, top: 48 };
+type Boxes = ReadonlyMap<string, Box>;
 
-/** Pins each stroke or text that touches exactly one component to it, so that a layout moves them together. */
-export function withMarksPinned(design: Design, isContainer: IsContainer): Design {
-  const marks = [...design.annotations.values()].filter(
-    ({ type, pinnedTo, locked }) => (type === "freehand" || type === "text") && pinnedTo === undefined && !locked,
-  );
-  if (marks.length === 0) return design;
-  const boxes = itemBoxesOf(design, isContainer);
-  const components = [...design.nodes.values()].flatMap(({ id, kind }) => {
-    const box = boxes.get(id);
-    return box === undefined || isContainer(kind) ? [] : [{ id, box, area: padded(box, markDistance, markDistance) }];
-  });
-  const annotations = new Map(design.annotations);
-  for (const { parent: _, ...mark } of marks) {
-    const [box, at] = [boxes.get(mark.id), absolutePosition(design, mark.id)];
-    const [only, ...others] = components.filter(({ area }) => box !== undefined && overlaps(box, area));
-    if (only === undefined || others.length > 0 || at === null) continue;
-    annotations.set(mark.id, { ...mark, pinnedTo: only.id, position: offsetBetween(only.box, at) });
-  }
-  return { ...design, annotations };
+/** An annotation this close to a component is about it, in canvas units. */
+const markDistance = 28;
+/** The space between a frame and its contents, in canvas units. The top has twice as much, for the frame's title. */
+const framePadding = 24;
+
+/** Returns the items that an arrow is attached to. */
+export function attachedIdsOf({ ends = [] }: Annotation): readonly string[] {
+  return ends.flatMap((end) => ("at" in end ? end.at : []));
 }
 
 /**
- * Extends a layout of nodes to the annotations that belong to them by position: marks follow their component, and
- * frames are refitted around their contents.
- * @param pinned the result of `withMarksPinned`
+ * Extends a layout of nodes to the annotations that aren't pinned. Each follows the component that it's about, or stays
+ * on its side of the diagram. Frames are refitted around their contents.
  */
-export function withAnnotationMoves(
-  design: Design,
-  pinned: Design,
-  placement: Placement,
-  isContainer: IsContainer,
-): Placement {
-  const moved = moveNodes(pinned, placement);
-  if (!moved.ok || design.annotations.size === 0) return placement;
-  const [positions, sizes] = [new Map(placement.positions), new Map(placement.sizes)];
-  const setPosition = ({ id, parent }: Annotation, position: Position): void => {
-    positions.set(id, positionIn(moved.value, parent, position));
-  };
-  for (const mark of design.annotations.values()) {
-    const at = pinned.annotations.get(mark.id) === mark ? null : absolutePosition(moved.value, mark.id);
-    if (at !== null) setPosition(mark, at);
+export function withAnnotationsMoved(before: Design, after: Design, isContainer: IsContainer): Design {
+  const [oldBoxes, newBoxes] = [itemBoxesOf(before, isContainer), itemBoxesOf(after, isContainer)];
+  const boundsIn = (boxes: Boxes): Box => boundingBoxOf(lookUpAll(boxes, [...before.nodes.keys()]));
+  const [oldBounds, newBounds] = [boundsIn(oldBoxes), boundsIn(newBoxes)];
+  const { nodeBoxes: cards, annotations } = sceneOf(before, isContainer);
+  const arrows = [...before.annotations.values()].map(attachedIdsOf);
+  const movedBoxes = [...newBoxes].flatMap(([id, box]) => (sameJson(box, oldBoxes.get(id)) ? [] : box));
+  const newBoxOf = (id: string): Box => required(newBoxes.get(id), "a box");
+
+  function wantedBoxOf({ id, type }: Annotation, box: Box): Box {
+    const linked = arrows.filter((ends) => ends.includes(id)).flat();
+    const isTitle = type === "text" && linked.length === 0 && box.y + markDistance < oldBounds.y;
+    const [subject, card] = [...cards].find(([other]) => linked.includes(other)) ??
+      minBy(cards, ([, other]) => distanceBetween(centerOf(box), centerOf(other))) ?? [id, box];
+    const isNear = overlaps(expandBox(card, markDistance), box);
+    if (isTitle || !(isNear || linked.includes(subject) || overlaps(box, oldBounds)))
+      return besideDiagram(box, oldBounds, newBounds);
+    const next = newBoxOf(subject);
+    const keepsOffset = isNear || type === "freehand" || sameJson(card, next);
+    if (keepsOffset) return { ...box, ...translate(box, offsetBetween(card, next)) };
+    // Leave space for an arrow, on the same side as before.
+    const y = box.y < card.y ? next.y - box.height - rowGap : next.y + next.height + rowGap;
+    return { ...boxAround(centerOf(next), box), y };
   }
-  const before = itemBoxesOf(design, isContainer);
-  const after = new Map(itemBoxesOf(moved.value, isContainer));
-  const areaOf = ({ id }: Annotation): number => (before.get(id)?.width ?? 0) * (before.get(id)?.height ?? 0);
+
+  const [marks, notes] = [new Map<string, Position>(), new Map<string, Box>()];
+  for (const { annotation, box } of annotations) {
+    const { id, type, locked, pinnedTo } = annotation;
+    if (locked || pinnedTo !== undefined) continue;
+    const wanted = wantedBoxOf(annotation, box);
+    const shift = offsetBetween(newBoxOf(id), wanted);
+    const isMark =
+      type === "freehand" || (type === "text" && countOverlaps(expandBox(box, spotGap / 2), [...cards.values()]) === 1);
+    if (isMark) marks.set(id, translate(annotation.position ?? zeroPoint, shift));
+    const isAffected = shift.x !== 0 || shift.y !== 0 || countOverlaps(wanted, movedBoxes) > 0;
+    if (!isMark && isMovableNote(annotation) && isAffected) notes.set(id, wanted);
+  }
+  const placed = placeNotes(withPlacements(after, { positions: marks }), notes, isContainer);
+  return withFramesRefitted(placed, oldBoxes, new Map(itemBoxesOf(placed, isContainer)));
+}
+
+/** Keeps a box on the same side of a diagram whose bounds change. */
+function besideDiagram(box: Box, from: Box, to: Box): Box {
+  if (sameJson(from, to)) return box;
+  const follow = (axis: "x" | "y", length: "width" | "height"): number => {
+    const [oldEnd, newEnd] = [from[axis] + from[length], to[axis] + to[length]];
+    return box[axis] >= oldEnd ? box[axis] + newEnd - oldEnd : Math.min(box[axis], newEnd);
+  };
+  const moved = { ...box, x: follow("x", "width"), y: follow("y", "height") };
+  // A title can reach into a corner that's no longer empty.
+  return overlaps(moved, to) ? { ...moved, y: to.y - box.height - spotGap } : moved;
+}
+
+function withFramesRefitted(design: Design, before: Boxes, after: Map<string, Box>): Design {
+  const [positions, sizes] = [new Map<string, Position>(), new Map<string, Box>()];
   // Refit inner frames first, because they're contents of the outer ones.
   const frames = [...design.annotations.values()]
     .filter(({ type, locked, pinnedTo }) => type === "frame" && !locked && pinnedTo === undefined)
-    .sort(ascending(areaOf));
-  for (const frame of frames) {
-    const contents = itemsInFrame(design, before, frame.id);
-    if (contents.every((id) => sameJson(before.get(id), after.get(id)))) continue;
-    const bounds = boundingBoxOf(lookUpAll(after, contents));
-    const box = padded(bounds, framePadding.side, framePadding.top);
-    after.set(frame.id, box);
-    setPosition(frame, box);
-    sizes.set(frame.id, { width: box.width, height: box.height });
+    .sort(ascending((frame) => areaOf(annotationSize(frame))));
+  for (const { id, parent } of frames) {
+    const contents = itemsInFrame(design, before, id);
+    if (contents.every((item) => sameJson(before.get(item), after.get(item)))) continue;
+    // Inside a group, a frame must fit between the group's border and its members.
+    const padding = contents.every((item) => design.nodes.get(item)?.parent) ? framePadding / 2 : framePadding;
+    const inner = expandBox(boundingBoxOf(lookUpAll(after, contents)), padding);
+    const box = { ...inner, y: inner.y - padding, height: inner.height + padding };
+    after.set(id, box);
+    positions.set(id, positionIn(design, parent, box));
+    sizes.set(id, box);
   }
-  return { positions, sizes };
-}
-
-function padded({ x, y, width, height }: Box, side: number, top: number): Box {
-  return { x: x - side, y: y - top, width: width + 2 * side, height: height + side + top };
+  return withPlacements(design, { positions, sizes });
 }

@@ -78,18 +78,6 @@ export function needsLayout(design: Design): boolean {
   return [...design.nodes.values()].some(({ position }) => position === undefined);
 }
 
-/**
- * Returns an edge's endpoints in layout order. A `drawnOnly` edge is reversed, because a push or reply points back
- * upstream.
- */
-export function endpointsInLayoutOrder({
-  source,
-  target,
-  drawnOnly,
-}: DesignEdge): readonly [first: string, second: string] {
-  return drawnOnly === true ? [target, source] : [source, target];
-}
-
 export function isLocked(design: Design, id: string): boolean {
   return canvasItem(design, id)?.locked === true;
 }

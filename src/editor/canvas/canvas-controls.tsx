@@ -1,7 +1,9 @@
 import { Maximize, Minus, Plus, Workflow } from "lucide-react";
 import type { ReactNode } from "react";
-import { useAction } from "#src/editor/ui-store/use-session.ts";
+import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { useAction, useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
 import styles from "./canvas-controls.module.css";
 import { useZoomPercent } from "./react-flow-viewport.ts";
 
@@ -13,9 +15,28 @@ export function CanvasControls() {
       <span className={styles["percent"]}>{percent}%</span>
       <ActionButton id="zoom-in" icon={<Plus />} />
       <FitButton className={styles["essential"]} />
-      <ActionButton id="arrange" icon={<Workflow />} className={styles["essential"]} />
+      <Menu
+        align="end"
+        items={<LayoutEntries />}
+        trigger={
+          <IconButton
+            className={styles["essential"]}
+            data-action="arrange"
+            label="Auto layout"
+            icon={<Workflow />}
+            size="small"
+            shortcut="Shift+T"
+            tooltipSide="top"
+          />
+        }
+      />
     </div>
   );
+}
+
+function LayoutEntries(): ReactNode {
+  const state = useSession((current) => current);
+  return <MenuEntries entries={actionEntries(["arrange-right", "arrange-down"], useActions(), state)} />;
 }
 
 interface ActionButtonProps {

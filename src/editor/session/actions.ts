@@ -151,9 +151,19 @@ export function sessionActions(session: Session): readonly Action[] {
       group: "arrange",
       shortcuts: ["Shift+T"],
       keywords: ["layout", "tidy", "auto"],
-      disabledReason: (state) => (state.design.nodes.size === 0 ? "The design is empty." : requireEditable(state)),
+      disabledReason: requireComponents,
       run: () => void session.autoLayout(),
     },
+    ...(["right", "down"] as const).map(
+      (direction): Action => ({
+        id: `arrange-${direction}`,
+        name: direction === "right" ? "Lay out left to right" : "Lay out top to bottom",
+        group: "arrange",
+        keywords: ["layout", "direction", direction === "right" ? "horizontal" : "vertical"],
+        disabledReason: requireComponents,
+        run: () => void session.autoLayout(direction),
+      }),
+    ),
     {
       id: "infer-traffic",
       name: "Infer traffic",
@@ -295,4 +305,8 @@ function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
   if (loadLimit === null)
     return `Max throughput is ${unlimitedUpTo(report) === null ? "unlimited" : "over 100× this load"}.`;
   return loadLimit.load === 0 ? "A latency SLO is missed at any load." : null;
+}
+
+function requireComponents(state: SessionState): string | null {
+  return state.design.nodes.size === 0 ? "The design is empty." : requireEditable(state);
 }

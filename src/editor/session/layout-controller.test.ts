@@ -17,7 +17,7 @@ function startLayout() {
   const before = state().design;
   const done = session.autoLayout();
   const [request, cancel] = [layout.mock.lastCall?.[1], showProgress.mock.lastCall?.[1]];
-  return { session, state, before, done, reveal, request, cancel };
+  return { session, state, before, done, reveal, request, cancel, layout };
 }
 
 test("auto layout uses the free area, fits the result, and is one undo step", async () => {
@@ -42,4 +42,12 @@ test("the result is discarded if the design changes in the meantime", async () =
   session.run("Rename", renameDesign, { name: "Other" });
   await done;
   expect([state().undoLabel, state().notice?.text]).toEqual(["Rename", expect.stringContaining("design changed")]);
+});
+
+test("auto layout repeats the last direction", async () => {
+  const { session, done, layout } = startLayout();
+  await done;
+  await session.autoLayout("down");
+  await session.autoLayout();
+  expect(layout.mock.calls.map(([, { direction }]) => direction)).toEqual(["right", "down", "down"]);
 });

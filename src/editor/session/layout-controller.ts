@@ -1,5 +1,9 @@
-import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
+import { catalog } from "#library/catalog.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { applyLayout, computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
+import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
@@ -27,10 +31,13 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
   const { current: getState, kinds, edits, checkEditable, notify } = options;
   let view: LayoutView | null = null;
   let running: AbortController | null = null;
+  let lastDirection: FlowDirection | undefined;
 
-  async function autoLayout(): Promise<void> {
+  async function autoLayout(chosen = lastDirection): Promise<void> {
     const { design, selectedNodes } = getState();
     if (!checkEditable() || design.nodes.size === 0) return;
+    const direction = chosen ?? directionOf(headingsOf(design, itemBoxesOf(design, kinds.isContainer)));
+    lastDirection = direction;
     running?.abort();
     const run = new AbortController();
     running = run;
@@ -48,16 +55,17 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
       setProgress?.(fraction);
       cancelIfStale();
     };
+    const shown = withLiveTables(design, catalog);
     const laidOut: string[] = [];
     try {
-      const placement = await computeAutoLayout(design, selectedNodes, kinds.isContainer, (subgraph) => {
+      const placement = await computeAutoLayout(shown, selectedNodes, kinds.isContainer, (subgraph) => {
         laidOut.push(...subgraph.nodes.keys());
-        return options.layout.layout(subgraph, { area, signal, onProgress });
+        return options.layout.layout(subgraph, { area, direction, signal, onProgress });
       });
       cancelIfStale();
       if (signal.aborted) return;
       if (placement === null) notify("info", "The layout is already up to date.");
-      else edits.runAsSeparateStep("Auto layout", moveNodes, placement);
+      else edits.runAsSeparateStep("Auto layout", applyLayout, placement);
       view?.reveal(selectedNodes.size > 0 && laidOut.length < design.nodes.size ? laidOut : null);
     } catch (error) {
       if (!signal.aborted) notify("problem", `Auto layout failed: ${errorMessageOf(error)}`);

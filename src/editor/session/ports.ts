@@ -7,6 +7,8 @@ import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
+import type { FlowDirection } from "#src/core/design/layout/flow-direction.ts";
+import type { Placement } from "#src/core/design/layout/grid-layout.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { MachineOutcome, MachineTrialOptions } from "#src/core/planning/try-machines.ts";
@@ -311,21 +313,17 @@ export interface BackgroundAnalysisEngine {
   dispose(): void;
 }
 
-export interface LayoutResult {
-  readonly positions: ReadonlyMap<string, Position>;
-  readonly sizes: ReadonlyMap<string, { readonly width: number; readonly height: number }>;
-}
-
 export interface LayoutRequest {
   /** The free canvas area, in px. */
   readonly area: Size;
+  readonly direction: FlowDirection;
   readonly signal: AbortSignal;
   readonly onProgress: (fraction: number) => void;
 }
 
 /** Computes an auto layout. Rejects if it's canceled. */
 export interface LayoutEngine {
-  layout(design: Design, request: LayoutRequest): Promise<LayoutResult>;
+  layout(design: Design, request: LayoutRequest): Promise<Placement>;
 }
 
 /** The canvas's role in an auto layout. */

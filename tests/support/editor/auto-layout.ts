@@ -1,27 +1,33 @@
 import { createRequire } from "node:module";
 import { kindDirectory } from "#library/catalog.ts";
-import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { applyLayout, computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
+import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { createLayoutEngine } from "#src/editor/workers/layout/layout-engine.ts";
 
 const elk: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
 const engine = createLayoutEngine(() => Object.assign(new elk.Worker(), { terminate: () => {} }));
 
+export function drawnDirectionOf(design: Design): FlowDirection {
+  return directionOf(headingsOf(design, itemBoxesOf(design, kindDirectory.isContainer)));
+}
+
 /** Runs auto layout with ELK in this process. Returns the same object if nothing moves. */
 export async function autoLayout(
   design: Design,
   selected: readonly string[] = [],
   area: Size = defaultLayoutTarget,
+  direction: FlowDirection = drawnDirectionOf(design),
 ): Promise<Design> {
   const { signal } = new AbortController();
   const placement = await computeAutoLayout(design, new Set(selected), kindDirectory.isContainer, (subgraph) =>
-    engine.layout(subgraph, { area, signal, onProgress: () => {} }),
+    engine.layout(subgraph, { area, direction, signal, onProgress: () => {} }),
   );
   if (placement === null) return design;
-  const outcome = moveNodes(design, placement);
+  const outcome = applyLayout(design, placement);
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return outcome.value;
 }

@@ -4,9 +4,9 @@ import type { Annotation, Design, DesignNode } from "../document.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import { zeroPoint } from "../geometry/box.ts";
-import { collapsedSize } from "../geometry/collapsed-view.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { shownSize } from "../layout/shown-size.ts";
+import { containerPadding, emptyContainerSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
 import { minCardMembers } from "./find-siblings.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
@@ -41,8 +41,7 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
   for (const node of toggled) nodes.set(node.id, isCollapsed ? { ...node, collapsed: true } : omit(node, "collapsed"));
   if (needsLayout(design)) return next;
 
-  const sizeOf = (node: DesignNode): Size =>
-    !isContainer(node.kind) ? nodeSize : node.collapsed === true ? collapsedSize : (node.size ?? emptyContainerSize);
+  const sizeOf = (node: DesignNode): Size => shownSize(node, isContainer);
   const notesOn = (id: string) => [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
   const itemsIn = (level: string | undefined): readonly LevelItem[] => [
     ...[...design.nodes.values()]

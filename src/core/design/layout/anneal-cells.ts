@@ -75,6 +75,8 @@ function createMover(graph: GridGraph, grid: CellGrid, random: Random): () => bo
   const [downstream, upstream] = [closureOf(({ callees }) => callees), closureOf(({ callers }) => callers)];
   const membersOf = (item: GridItem): readonly Cell[] => (isCard(item) ? [item.low] : item.children.flatMap(membersOf));
   const groups = groupsOf(graph).map(membersOf);
+  const pairs = graph.twins?.flatMap(({ members }) => members) ?? [];
+  const twins = closureOf((item) => pairs.filter(({ first }) => first === item).map(({ second }) => second));
   const pick = <Item>(list: readonly Item[]): Item | undefined => list[random.below(list.length)];
   const within = (radius: number): number => random.below(2 * radius + 1) - radius;
 
@@ -92,7 +94,7 @@ function createMover(graph: GridGraph, grid: CellGrid, random: Random): () => bo
     const card = pick(group ?? cards);
     if (card === undefined) return false;
     if (group !== undefined) return jump(group, card);
-    if (roll < 0.5) return jump([card], card);
+    if (roll < 0.5) return jump(twins.get(card) ?? [], card);
     if (roll < 0.66) return jump(branches.get(card) ?? [], card);
     if (roll < 0.76) return jump((roll < 0.72 ? downstream : upstream).get(card) ?? [], card);
     if (roll < 0.86) {

@@ -1,13 +1,21 @@
-import { maxOf, unique } from "#src/core/util/collections.ts";
+import { maxOf, sum, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
-import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { labelShapes } from "../geometry/label-shapes.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, tightGaps } from "../node-sizes.ts";
-import { Cell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
-import { minContainerWidth } from "./shown-size.ts";
+import {
+  Cell,
+  fitGroups,
+  type GridGraph,
+  type GridItem,
+  groupsOf,
+  isCard,
+  isOpenGroup,
+  type Twins,
+} from "./grid-graph.ts";
+import { minContainerWidth, shownSize } from "./shown-size.ts";
 
 /** A distance before and after an item on one axis. */
 interface Margin {
@@ -21,6 +29,8 @@ export type Overhang = Readonly<Record<Axis, Margin>>;
 interface GridSizing {
   readonly isContainer: IsContainer;
   readonly target: Size;
+  /** Gaps tighten only as far as needed to reach this zoom. */
+  readonly gapZoom: number;
   readonly overhangs: ReadonlyMap<string, Overhang>;
 }
 
@@ -42,8 +52,6 @@ const axes = {
     padding: { before: top + tagClearance, after: bottom },
   },
 } as const;
-/** The cells should fit the target at `frame`. Gaps tighten only as far as needed to reach `gaps`. */
-const zooms = { frame: 0.49, gaps: 0.52 } as const;
 /** Connections need free cells to pass through. */
 const maxDensity = 0.52;
 /** The length of line that shows around a label, with the arrowhead. */
@@ -52,10 +60,10 @@ const labelMargin = 36;
 const trunkMargin = 32;
 const noMargin: Margin = { before: 0, after: 0 };
 
-/** Returns the number of columns and rows that are legible in the target, or more if the cards need them. */
-export function frameFor({ items }: GridGraph, target: Size): Cell {
+/** Returns the number of columns and rows that fit the target at a zoom, or more if the cards need them. */
+export function frameFor({ items }: GridGraph, target: Size, zoom: number): Cell {
   const count = ({ cell, tight }: (typeof axes)[Axis], length: number): number =>
-    (length / zooms.frame + tight) / (cell + tight);
+    (length / zoom + tight) / (cell + tight);
   const [columns, rows] = [count(axes.x, target.width), count(axes.y, target.height)];
   const scale = Math.max(1, Math.sqrt(items.filter(isCard).length / (maxDensity * columns * rows)));
   const frame = new Cell();
@@ -85,7 +93,7 @@ export function gridBoxes(graph: GridGraph, sizing: GridSizing): Block {
   const labels = labelGaps(graph);
   const spansWith = (axis: Axis, gap: number): Spans => spansOn(axis, graph, sizing, gap, labels[axis]);
   const tightest = { x: spansWith("x", axes.x.tight), y: spansWith("y", axes.y.tight) };
-  const zoom = Math.min(zooms.gaps, width / tightest.x.length, height / tightest.y.length);
+  const zoom = Math.min(sizing.gapZoom, width / tightest.x.length, height / tightest.y.length);
   const roomiest = (axis: Axis, length: number): Spans => {
     for (let gap: number = axes[axis].roomy; gap > axes[axis].tight; gap -= 4) {
       const spans = spansWith(axis, gap);
@@ -131,7 +139,7 @@ interface Spans {
 
 function spansOn(
   axis: Axis,
-  { items }: GridGraph,
+  { items, twins = [] }: GridGraph,
   { isContainer, overhangs }: GridSizing,
   gap: number,
   minGaps: readonly number[],
@@ -139,9 +147,15 @@ function spansOn(
   const { cell, padding } = axes[axis];
   // How far each item extends beyond its cells: first its border, and then its notes too.
   const [borders, margins] = [new Map<GridItem, Margin>(), new Map<GridItem, Margin>()];
+  const titleWidths = items.map(({ node }) => minContainerWidth(node));
+  const pairs = twins.flatMap((pair) => [pair, ...pair.members]);
+  equalize(
+    titleWidths,
+    pairs.map(({ first, second }) => [items.indexOf(first), items.indexOf(second)]),
+  );
   const trackCount = maxOf(items, ({ high }) => high[axis] + 1, 0);
   const tracks = Array.from({ length: trackCount }, () => ({ before: 0, after: 0, start: 0 }));
-  for (const item of items.toReversed()) {
+  for (const [index, item] of [...items.entries()].reverse()) {
     const { node, low, high, children } = item;
     let { before, after } = noMargin;
     for (const child of children) {
@@ -149,13 +163,16 @@ function spansOn(
       if (child.low[axis] === low[axis]) before = Math.max(before, margin.before + padding.before);
       if (child.high[axis] === high[axis]) after = Math.max(after, margin.after + padding.after);
     }
-    if (node.collapsed === true) before = after = (collapsedSize[axis === "x" ? "width" : "height"] - cell) / 2;
-    else if (!isCard(item) || isContainer(node.kind) || node.size !== undefined) {
-      const minLength = axis === "x" ? minContainerWidth(node) : emptyContainerSize.height;
+    if (isOpenGroup(item, isContainer)) {
+      const minLength = axis === "x" ? (titleWidths[index] ?? 0) : emptyContainerSize.height;
       const length = before + cell + (high[axis] - low[axis]) * (cell + gap) + after;
       const missing = Math.max(0, Math.ceil((minLength - length) / 2));
       before += missing;
       after += missing;
+    } else {
+      const excess = shownSize(node, isContainer)[axis === "x" ? "width" : "height"] - cell;
+      before = Math.floor(excess / 2);
+      after = excess - before;
     }
     borders.set(item, { before, after });
     const overhang = overhangs.get(node.id)?.[axis] ?? noMargin;
@@ -165,22 +182,38 @@ function spansOn(
     if (first !== undefined) first.before = Math.max(first.before, margin.before);
     if (last !== undefined) last.after = Math.max(last.after, margin.after);
   }
-  let length = 0;
-  for (const [index, track] of tracks.entries()) {
+  const steps = tracks.map((track, index) => {
     const previous = tracks[index - 1];
-    if (previous === undefined) track.start = track.before;
-    else {
-      // Edges turn halfway between two columns, which must be clear of the container borders.
-      const border = axis === "x" ? clamp(track.before, previous.after, 3 * side) : 0;
-      const clearance = Math.max(previous.after + track.before, 2 * border) + Math.round(0.6 * gap);
-      track.start = previous.start + cell + Math.max(gap, clearance, minGaps[index - 1] ?? 0);
-    }
-    length = track.start + cell + track.after;
-  }
+    if (previous === undefined) return track.before;
+    // Edges turn halfway between two columns, which must be clear of the container borders.
+    const border = axis === "x" ? clamp(track.before, previous.after, 3 * side) : 0;
+    const clearance = Math.max(previous.after + track.before, 2 * border) + Math.round(0.6 * gap);
+    return cell + Math.max(gap, clearance, minGaps[index - 1] ?? 0);
+  });
+  equalize(
+    steps,
+    twins.flatMap((pair) => innerTracksOf(pair, axis)),
+  );
+  for (const [index, track] of tracks.entries()) track.start = sum(steps.slice(0, index + 1));
+  const length = maxOf(tracks, ({ start, after }) => start + cell + after, 0);
   const spanOf = (item: GridItem): Span => {
     const { before, after } = borders.get(item) ?? noMargin;
     const [first, last] = [tracks[item.low[axis]]?.start ?? 0, tracks[item.high[axis]]?.start ?? 0];
     return { low: first - before, high: last + cell + after };
   };
   return { spanOf, length };
+}
+
+/** Pairs the columns or rows of two matching groups, apart from their first. */
+function innerTracksOf({ first, second }: Twins, axis: Axis): readonly number[][] {
+  const length = first.high[axis] - first.low[axis];
+  return Array.from({ length }, (_, index) => [first, second].map(({ low }) => low[axis] + index + 1));
+}
+
+/** Raises the values at each pair of indexes to the larger one. The second pass carries it back along a series. */
+function equalize(values: number[], pairs: readonly number[][]): void {
+  for (const pair of [...pairs, ...pairs.toReversed()]) {
+    const largest = maxOf(pair, (index) => values[index] ?? 0);
+    for (const index of pair) values[index] = largest;
+  }
 }

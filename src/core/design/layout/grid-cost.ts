@@ -1,6 +1,15 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { CellGrid } from "./cell-grid.ts";
-import { type Cell, farCell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
+import {
+  type Cell,
+  farCell,
+  fitGroups,
+  type GridGraph,
+  type GridItem,
+  groupsOf,
+  isCard,
+  type Twins,
+} from "./grid-graph.ts";
 import type { DirectionCosts, GridPreferences } from "./grid-preferences.ts";
 
 /** Costs of features that hurt legibility. A connection that's one column long costs 70. */
@@ -17,6 +26,8 @@ const costs = {
   groupCell: 25,
   /** A container covers one cell of a sibling. The search can pass through such states, but never returns one. */
   conflict: 1200,
+  /** Matching groups differ at all, and by one more cell in a member's position or in their alignment. */
+  twins: { any: 600, cell: 220 },
   /** A card without callers is one column farther from the left edge. */
   entry: 200,
   /** A card is one column or row outside the frame. */
@@ -54,6 +65,7 @@ export class GridCost {
   private readonly cards: readonly Cell[];
   private readonly groups: readonly GridItem[];
   private readonly levels: ReadonlyMap<GridItem | null, readonly GridItem[]>;
+  private readonly twins: readonly Twins[];
   private readonly lines: readonly Line[];
   private readonly preferences: GridPreferences;
   private readonly grid: CellGrid;
@@ -67,6 +79,7 @@ export class GridCost {
     this.cards = graph.items.filter(isCard).map(({ low }) => low);
     this.groups = groupsOf(graph);
     this.preferences = preferences;
+    this.twins = graph.twins ?? [];
     this.grid = grid;
     this.frame = frame;
     this.gaps = Array.from({ length: grid.side }, () => ({ count: 0, passages: [] }));
@@ -89,7 +102,7 @@ export class GridCost {
     let cost = 0;
     for (const line of this.lines) cost += distanceCost(line);
     if (cost > limit) return cost;
-    cost += this.groupCost() + this.shapeCost();
+    cost += this.groupCost() + this.shapeCost() + sumBy(this.twins, twinCost);
     if (cost > limit) return cost;
     for (const gap of this.gaps) gap.count = 0;
     for (const line of this.lines) if (cost <= limit && line.from.x !== line.to.x) cost += this.horizontalCost(line);
@@ -197,6 +210,15 @@ export class GridCost {
     }
     return cost;
   }
+}
+
+function twinCost({ first, second, members }: Twins): number {
+  const dx = second.low.x - first.low.x;
+  const dy = second.low.y - first.low.y;
+  let cells = Math.min(Math.abs(dx), Math.abs(dy));
+  for (const { first: one, second: other } of members)
+    if (isCard(one)) cells += Math.abs(other.low.x - one.low.x - dx) + Math.abs(other.low.y - one.low.y - dy);
+  return costs.twins.any * Math.sign(cells) + costs.twins.cell * cells;
 }
 
 function distanceCost({ from, to, direction, rowCost }: Line): number {

@@ -1,6 +1,7 @@
 import { ascending, groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
-import { endpointsInLayoutOrder } from "../queries.ts";
+import type { IsContainer } from "../kind-directory.ts";
+import { endpointsInLayoutOrder } from "./flow-direction.ts";
 
 /**
  * A column and a row. Layout steps change cells in place. It's a class so that V8 stores the fields as integers, which
@@ -33,16 +34,33 @@ export interface GridLink {
   readonly edges: DesignEdge[];
 }
 
+/** Two sibling groups with matching contents, such as two availability zones, or two of their members that match. */
+export interface Twins {
+  readonly first: GridItem;
+  readonly second: GridItem;
+  /** The matching members, at any depth. */
+  readonly members: readonly Twins[];
+}
+
 export interface GridGraph {
   /** Each item comes before its members. */
   readonly items: readonly GridItem[];
   readonly links: readonly GridLink[];
+  /** The groups that must get the same shape. */
+  readonly twins?: readonly Twins[];
+  /** The links that must not lead back up. */
+  readonly chains?: readonly GridLink[];
 }
 
 /** Beyond any column or row. Unlike infinity, it's an integer. */
 export const farCell = 1_000_000;
 
 export const isCard = ({ children }: GridItem): boolean => children.length === 0;
+
+/** Returns true if the layout decides the item's size. Cards, shapes, and collapsed groups keep theirs. */
+export function isOpenGroup(item: GridItem, isContainer: IsContainer): boolean {
+  return !isCard(item) || (isContainer(item.node.kind) && item.node.collapsed !== true);
+}
 
 /** Returns a card's only callee if it has no other links, such as a service's own database. The two stay together. */
 export function leafOf({ callees: [leaf, other], parent }: GridItem): GridItem | undefined {
@@ -89,7 +107,7 @@ export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, Gri
   // A call decides the direction of a link, even if its reply comes first in the file.
   const edges = [...design.edges.values()].sort(ascending((item) => Number(!!item.drawnOnly)));
   for (const edge of edges) {
-    const [from, to] = endpointsInLayoutOrder(edge);
+    const [from, to] = endpointsInLayoutOrder(design, edge);
     const targets = cardsFor(to);
     const [owner = null, source] = [...cardsFor(from)].find(([shared]) => targets.has(shared)) ?? [];
     const target = targets.get(owner);

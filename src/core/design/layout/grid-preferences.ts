@@ -1,5 +1,6 @@
 import { groupBy } from "#src/core/util/collections.ts";
 import type { Axis } from "../geometry/box-sides.ts";
+import { isShape } from "../style/shapes.ts";
 import { assignLayers } from "./assign-layers.ts";
 import { type Cell, type GridGraph, type GridItem, type GridLink, isCard, leafOf } from "./grid-graph.ts";
 
@@ -56,11 +57,14 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
       ];
     }),
   );
+  for (const { source, target } of graph.chains ?? [])
+    pairs.push({ first: source.low, second: target.low, axis: "y", before: 400, level: 0, after: 0 });
   const entries = items.filter(({ callers, callees }) => callers.length === 0 && callees.length > 0);
   const arcs = links.map(({ source, target }) => [source, target] as const);
   const order = assignLayers(items, arcs).flat();
   const directionCostsOf = ({ edges: [edge], source, target }: GridLink): DirectionCosts => {
-    if (edge?.drawnOnly === true || order.indexOf(target) < order.indexOf(source)) return directionCosts.reply;
+    const isReply = edge?.drawnOnly === true && !isShape(source.node) && !isShape(target.node);
+    if (isReply || order.indexOf(target) < order.indexOf(source)) return directionCosts.reply;
     // Many calls read best as branches of one trunk.
     const { down, up, left } = directionCosts.call;
     const extra = 50 * (source.callees.length - 3);
@@ -68,6 +72,21 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
     return source.callees.length === 1 && target.callers.length === 1 ? directionCosts.chain : directionCosts.call;
   };
   return { temperature: 300, pairs, entries: entries.map(({ low }) => low), directionCostsOf };
+}
+
+/** Returns the links that continue a chain: each is the only way to its target, and starts its source's longest path. */
+export function findChains({ items, links }: GridGraph): readonly GridLink[] {
+  const layers = assignLayers(
+    items,
+    links.map(({ source, target }) => [target, source] as const),
+  );
+  const stepsAfter = (item: GridItem): number => layers.findIndex((layer) => layer.includes(item));
+  return links.filter(
+    ({ source: { callees }, target }) =>
+      target.callers.length === 1 &&
+      callees.length <= 3 &&
+      callees.every((other) => other === target || stepsAfter(other) < stepsAfter(target)),
+  );
 }
 
 /** Puts cards such as web1, web2, and web3 in file order. */

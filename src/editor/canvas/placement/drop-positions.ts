@@ -1,7 +1,8 @@
 import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { centerOf, distanceBetween, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
+import { boxAround, centerOf, containsBox, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
+import { findClearSpot } from "#src/core/design/layout/find-clear-spot.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
@@ -26,25 +27,11 @@ export function dropLocationAt(
   };
 }
 
-const gridSize = 49;
-const gap = 12;
-
 /** Returns the center of the free space nearest to the viewport center. Looks outside the viewport if it's full. */
 export function findSpaceForText(tools: CanvasTools, size: Size): Position {
-  const { width, height } = tools.view.visibleArea();
-  const center = tools.view.center();
-  const range = { x: width / 2 - size.width / 2 - gap, y: height / 2 - size.height / 2 - gap };
-  const boxes = getObstacleBoxes(tools);
-  const isFree = (point: Position) => !boxes.some((box) => overlapsCentered(box, point, size, gap));
-  let best: { readonly point: Position; readonly distance: number } | null = null;
-  for (let cell = 0; range.x >= 0 && range.y >= 0 && cell < gridSize ** 2; cell += 1) {
-    const offsetX = (2 * (cell % gridSize)) / (gridSize - 1) - 1;
-    const offsetY = (2 * Math.floor(cell / gridSize)) / (gridSize - 1) - 1;
-    const point = { x: center.x + offsetX * range.x, y: center.y + offsetY * range.y };
-    const distance = distanceBetween(center, point);
-    if ((best === null || distance < best.distance) && isFree(point)) best = { point, distance };
-  }
-  return best?.point ?? findFreeCenter(tools, size);
+  const area = tools.view.visibleArea();
+  const costOf = (spot: Box): number => (containsBox(area, spot) ? 0 : area.width);
+  return centerOf(findClearSpot(boxAround(centerOf(area), size), getObstacleBoxes(tools), costOf));
 }
 
 /** Returns the viewport center, or the center of the nearest free position if it's occupied. */

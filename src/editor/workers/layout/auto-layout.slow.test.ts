@@ -24,13 +24,14 @@ const boxesById = (design: Design) => {
 
 test("auto layout is idempotent on the templates", async () => {
   const moved: string[] = [];
-  for (const { id } of sampleOf(templates, 3)) {
-    const once = await autoLayout(await templateDesign(id));
-    const twice = await autoLayout(once);
-    if (JSON.stringify(boxesById(twice)) !== JSON.stringify(boxesById(once))) moved.push(id);
+  for (const { id } of sampleOf(templates, 9)) {
+    for (const direction of ["right", "down"] as const) {
+      const once = await autoLayout(await templateDesign(id), [], undefined, direction);
+      if ((await autoLayout(once, [], undefined, direction)) !== once) moved.push(`${id} ${direction}`);
+    }
   }
   expect(moved).toEqual([]);
-}, 120_000);
+}, 600_000);
 
 test("after auto layout of any selection, containers enclose only their members and nothing overlaps", async () => {
   const property = fc.asyncProperty(
@@ -66,12 +67,18 @@ test("auto layout of a selection leaves the other nodes unchanged", async () => 
   for (const id of others.slice(1)) expect(after.nodes.get(id)).toBe(scattered.nodes.get(id));
 });
 
-test("auto layout doesn't move or overlap locked nodes and notes", async () => {
+test("auto layout doesn't move or overlap locked nodes and locked notes", async () => {
   const before = await templateDesign("url-shortener");
   const { nodeBoxes } = sceneOf(before, isContainer);
   const [[id = "", box] = []] = nodeBoxes;
   if (box === undefined) throw new Error("The template has no nodes");
-  const note: Annotation = { id: "free", type: "note", text: "Later", position: { x: box.x + 300, y: box.y } };
+  const note: Annotation = {
+    id: "free",
+    type: "note",
+    text: "Later",
+    locked: true,
+    position: { x: box.x + 300, y: box.y },
+  };
   const locked = { id: "lonely", locked: true as const, kind: "service", position: { x: box.x + 100, y: box.y + 10 } };
   const withExtras: Design = {
     ...before,
@@ -136,3 +143,41 @@ test("an unconnected component is packed next to the others", async () => {
   const { xs, ys } = await cornersAfterLayout("users -> api\nkafka", [0, 300, 9000], [0, 0, 9000]);
   expect(Math.max(...xs, ...ys)).toBeLessThan(700);
 });
+
+test("a chain turns to the chosen direction", async () => {
+  const row = withLayout(sketchFrom("users -> api -> db"));
+  const column = await autoLayout(row, [], undefined, "down");
+  const boxes = Object.values(boxesById(column));
+  expect(ranksOf(boxes.map(({ x }) => x))).toEqual([0, 0, 0]);
+  expect(ranksOf(boxes.map(({ y }) => y))).toEqual([0, 1, 2]);
+  expect(boxesById(await autoLayout(column, [], undefined, "right"))).toEqual(boxesById(row));
+});
+
+test("a long chain with side branches never leads up or left", async () => {
+  const design = sketchFrom(`devices -> lb -> ingest api -> raw kafka -> parse worker -> clean kafka -> enrich worker
+    enrich worker -> enriched kafka -> flink -> clickhouse
+    enrich worker -> lookup redis, device postgres
+    raw kafka -> archive worker -> s3
+    analysts -> dashboard api -> clickhouse
+    flink -> alert queue -> alert worker -> pagerduty`);
+  const chain = Object.values(boxesById(await autoLayout(withLayout(design), [], undefined, "right"))).slice(0, 9);
+  for (const axis of ["x", "y"] as const)
+    expect(chain.toSorted((one, other) => one[axis] - other[axis])).toEqual(chain);
+}, 60_000);
+
+test.each(["right", "down"] as const)(
+  "resized cards keep their sizes and don't overlap if the flow goes %s",
+  async (direction) => {
+    const design = sketchFrom("users -> gateway -> api -> db, cache\ngateway -> search");
+    const sizes = new Map(
+      [...design.nodes.keys()].map((id, index) => [id, { width: 121 + 70 * index, height: 401 - 60 * index }]),
+    );
+    const crowded = withPlacements(withLayout(design), { positions: new Map(), sizes });
+    const after = await autoLayout(crowded, [], undefined, direction);
+    for (const result of [after, withLayout(withPlacements(design, { positions: new Map(), sizes }))]) {
+      expect(findContainmentErrors(result)).toEqual([]);
+      for (const [id, size] of sizes) expect(result.nodes.get(id)?.size).toEqual(size);
+    }
+    expect(await autoLayout(after, [], undefined, direction)).toBe(after);
+  },
+);

@@ -1,149 +1,87 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { cardScales } from "#src/core/appearance/card-layout.ts";
-import type { Design, Position } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { offsetBetween } from "#src/core/design/geometry/box.ts";
+import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
+import { type Box, boxAround, centerOf } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
-import { nodeSize, tightGaps } from "#src/core/design/node-sizes.ts";
-import { withPlacements } from "#src/core/design/placements.ts";
-import { indexById, minBy, unique } from "#src/core/util/collections.ts";
-import type { LayoutRequest, LayoutResult } from "#src/editor/session/ports.ts";
-import { type LayoutStyle, layeredLayout } from "./layered-layout.ts";
-import type { RunElk } from "./place-rows.ts";
-import { flowsDown, type LayoutScore, labelShapesOf, neededZoomOf, scoreLayout } from "./score-layout.ts";
-
-type Boxes = ReadonlyMap<string, Box>;
-
-interface Candidate extends LayoutScore {
-  readonly boxes: Boxes;
-  /** Null for the grid layout. */
-  readonly style: LayoutStyle | null;
-}
+import { spotGap } from "#src/core/design/layout/find-clear-spot.ts";
+import { gridLayout, type Placement } from "#src/core/design/layout/grid-layout.ts";
+import { isMovableNote, placeNotes } from "#src/core/design/layout/place-notes.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { placementBetween, withPlacements } from "#src/core/design/placements.ts";
+import { indexById, mapValues } from "#src/core/util/collections.ts";
+import type { LayoutRequest } from "#src/editor/session/ports.ts";
+import { layeredLayout, type RunElk } from "./layered-layout.ts";
+import { labelOf, type ScoredLayout, scoreLayout } from "./score-layout.ts";
 
 const { isContainer } = kindDirectory;
 /** The total space, in px, that zoom to fit leaves around the cards for its margins and their tags. */
 const margins = { x: 32, y: 48 };
-/** No layout of a larger design is legible as a whole, so it isn't compacted. */
-const maxCompactedNodes = 150;
-/** Layers show a design's tiers more clearly than the grid layout does, which the score doesn't measure. */
-const gridPenalty = 0.04;
-/** The author's row order is worth this much extra cost. */
-const rowOrderBonus = 0.03;
+/** The grid tries to fit the area at each of these zoom levels. */
+const gridZooms = [0.9, 0.7, 0.5, 0.42];
+/** A smaller difference in cost is no reason to give up the author's arrangement, or even gaps. */
+const tolerance = 0.03;
+/** A neat diagram shrinks below this fraction of its zoom only if it has fewer tangles and gains `clearGain` in cost. */
+const minZoomRatio = 0.85;
+const clearGain = 0.4;
 
 /**
- * Returns the best of a few layouts for the target. The current positions decide only the direction and the row order,
- * and in such a way that laying out the result returns it unchanged.
+ * Returns the best of the current arrangement, ELK's layers, and a few grids. Only the first depends on the current
+ * positions, and it wins ties, so laying out the result returns it unchanged.
  */
-export async function chooseLayout(
-  whole: Design,
-  { area, onProgress }: LayoutRequest,
-  runElk: RunElk,
-): Promise<LayoutResult> {
+export async function chooseLayout(whole: Design, request: LayoutRequest, runElk: RunElk): Promise<Placement> {
+  const { area, direction, signal, onProgress } = request;
   const { design } = collapsedViewOf(whole);
-  const target = {
-    width: Math.max(nodeSize.width, area.width - margins.x),
-    height: Math.max(nodeSize.height, area.height - margins.y),
-  };
-  const current = itemBoxesOf(design, isContainer);
-  const directions = flowsDown(design, current) ? [true, false] : [false];
-  const styles = stylesFor(design, target);
-  let steps = 0;
-
-  const rate = (boxes: Boxes, style: LayoutStyle | null): Candidate => {
-    steps += 1;
-    onProgress(steps / (directions.length * styles.length + 3));
-    return { boxes, style, ...scoreLayout(withPlacements(design, placementOf(design, boxes)), target) };
+  const target = { width: Math.max(1, area.width - margins.x), height: Math.max(1, area.height - margins.y) };
+  const options = { isContainer, target, direction };
+  const spacings = spacingsOf(design);
+  const rate = (placement: Placement): ScoredLayout =>
+    scoreLayout(withNotesBeside(withPlacements(design, placement)), target, direction);
+  /** Aligns a layout in evenly spaced rows and columns, unless that makes it worse. */
+  const tidy = (layout: ScoredLayout): ScoredLayout => {
+    const snap = (input: Design): ScoredLayout => rate(gridLayout(input, { ...options, sourceBoxes: layout.boxes }));
+    return [...spacings.map(snap), layout].reduce(preferFirst);
   };
 
-  async function findBest(isVertical: boolean): Promise<Candidate | undefined> {
-    const candidates: Candidate[] = [];
-    for (const style of styles.map((partial) => ({ ...partial, isVertical }))) {
-      const candidate = rate(await layeredLayout(design, target, style, runElk), style);
-      candidates.push(candidate);
-      if (style.zoom === 0 && candidate.zoom >= cardScales.whole.minZoom) break;
-    }
-    if (!isVertical) {
-      const grid = rate(
-        itemBoxesOf(withPlacements(design, gridLayout(design, { isContainer, target: area })), isContainer),
-        null,
-      );
-      candidates.push({ ...grid, cost: grid.cost + gridPenalty });
-      // The grid layout blocks the page, so let it handle a cancellation that was queued meanwhile.
-      await new Promise((resolve) => setTimeout(resolve));
-    }
-    // A result that reads in the other direction would change on the next run.
-    return (
-      minBy(
-        candidates.filter((candidate) => candidate.isVertical === isVertical),
-        ({ cost }) => cost,
-      ) ?? (isVertical ? undefined : candidates[0])
-    );
+  let best = tidy(rate(await layeredLayout(design, direction, runElk)));
+  for (const [index, zoom] of gridZooms.entries()) {
+    // A much larger grid can't win.
+    if (best.zoom > 1.8 * zoom) break;
+    onProgress((index + 1) / (gridZooms.length + 1));
+    // The grid layout blocks the page, so let it handle a cancellation that was queued meanwhile.
+    await new Promise((resolve) => setTimeout(resolve));
+    signal.throwIfAborted();
+    best = preferFirst(best, tidy(rate(gridLayout(spacings[0], { ...options, zoom }))));
   }
-
-  let best: Candidate | undefined;
-  for (const isVertical of directions) {
-    // A vertical flow turns only if that's the one way to show the names.
-    const candidate = best?.isLegible ? undefined : await findBest(isVertical);
-    if (best === undefined || candidate?.isLegible) best = candidate;
+  const current = scoreLayout(design, target, direction);
+  if (current.followsDirection) {
+    best = preferFirst(tidy(current), best);
+    const isClearer = best.tangles < current.tangles && best.cost < current.cost - clearGain;
+    if (current.isNeat && best.zoom < minZoomRatio * current.zoom && !isClearer) best = current;
   }
-  const { boxes = current, style = null, cost = 0 } = best ?? {};
-  if (style === null || design.nodes.size > maxCompactedNodes || isSameLayout(boxes, current))
-    return placementOf(design, boxes);
-  const inOrderOf = (drawn: Boxes): Promise<Boxes> =>
-    layeredLayout(sortedByRow(design, drawn, style.isVertical), target, style, runElk);
-  const ordered = rate(await inOrderOf(current), style);
-  const keepsOrder =
-    ordered.cost <= cost + rowOrderBonus &&
-    ordered.isVertical === style.isVertical &&
-    isSameLayout(ordered.boxes, await inOrderOf(ordered.boxes));
-  return placementOf(design, keepsOrder ? ordered.boxes : boxes);
+  return placementBetween(design, best.design);
 }
 
-/** Lists the straight flow first, and then compact flows for zoom levels that the design might reach. */
-function stylesFor(design: Design, target: Size): readonly Omit<LayoutStyle, "isVertical">[] {
-  const straight = { spacing: "roomy", zoom: 0 } as const;
-  if (design.nodes.size > maxCompactedNodes) return [straight];
-  const cards = [...design.nodes.values()].filter(({ kind, collapsed }) => collapsed === true || !isContainer(kind));
-  const hasLabels = [...design.edges.values()].some((edge) => labelShapesOf(design, edge).length > 0);
-  const spacings = hasLabels ? (["labels", "tight"] as const) : (["tight"] as const);
-  const cellArea = (nodeSize.width + tightGaps.column) * (nodeSize.height + tightGaps.row);
-  const zoomIfFull = Math.sqrt((target.width * target.height) / (Math.max(1, cards.length) * cellArea));
-  const zooms = unique(
-    [0.5, 0.54, 0.59, 0.64].map((fraction) => Math.min(cardScales.whole.minZoom, fraction * zoomIfFull)),
-  );
-  return [
-    straight,
-    ...[neededZoomOf(design), ...zooms].flatMap((zoom) => spacings.map((spacing) => ({ spacing, zoom }))),
-  ];
+/** Returns the versions of a design for which the grid leaves space for labels, for nothing, and for pinned notes. */
+function spacingsOf(design: Design): readonly [Design, ...Design[]] {
+  const marks = indexById([...design.annotations.values()].filter((item) => !isMovableNote(item)));
+  const edges = mapValues(design.edges, (edge) => ({ ...edge, name: labelOf(design, edge) }));
+  const tight = { ...design, annotations: marks, edges: mapValues(edges, (edge) => ({ ...edge, name: "" })) };
+  const below = { x: 0, y: nodeSize.height + spotGap };
+  const annotations = mapValues(design.annotations, (item) => marks.get(item.id) ?? { ...item, position: below });
+  return [{ ...tight, edges }, tight, ...(marks.size < annotations.size ? [{ ...tight, annotations }] : [])];
 }
 
-function sortedByRow(design: Design, boxes: Boxes, isVertical: boolean): Design {
-  const compareOn = (axis: "x" | "y", one: string, other: string): number =>
-    (boxes.get(one)?.[axis] ?? 0) - (boxes.get(other)?.[axis] ?? 0);
-  const compare = (one: string, other: string): number =>
-    compareOn(isVertical ? "x" : "y", one, other) || compareOn(isVertical ? "y" : "x", one, other);
-  const nodes = [...design.nodes.values()].sort((one, other) => compare(one.id, other.id));
-  const edges = [...design.edges.values()].sort(
-    (one, other) => compare(one.source, other.source) || compare(one.target, other.target),
-  );
-  return { ...design, nodes: indexById(nodes), edges: indexById(edges) };
+function preferFirst(first: ScoredLayout, second: ScoredLayout): ScoredLayout {
+  return first.cost <= second.cost + tolerance ? first : second;
 }
 
-/** Returns true if the layouts differ only by a shift. */
-function isSameLayout(boxes: Boxes, others: Boxes): boolean {
-  const shifts = [...boxes].map(([id, { x, y }]) => `${x - (others.get(id)?.x ?? 0)} ${y - (others.get(id)?.y ?? 0)}`);
-  return unique(shifts).length === 1;
-}
-
-function placementOf(design: Design, boxes: Boxes): LayoutResult {
-  const [positions, sizes] = [new Map<string, Position>(), new Map<string, Size>()];
-  for (const { id, kind, parent = "", collapsed } of design.nodes.values()) {
-    const [box, origin] = [boxes.get(id), boxes.get(parent) ?? { x: 0, y: 0 }];
-    if (box === undefined) continue;
-    positions.set(id, offsetBetween(origin, box));
-    if (isContainer(kind) && collapsed !== true) sizes.set(id, { width: box.width, height: box.height });
+function withNotesBeside(design: Design): Design {
+  const boxes = itemBoxesOf(design, isContainer);
+  const wanted = new Map<string, Box>();
+  for (const note of design.annotations.values()) {
+    const subject = boxes.get(note.pinnedTo ?? "");
+    if (subject && isMovableNote(note)) wanted.set(note.id, boxAround(centerOf(subject), annotationSize(note)));
   }
-  return { positions, sizes };
+  return placeNotes(design, wanted, isContainer);
 }

@@ -19,6 +19,7 @@ function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [strin
 
 const requestFor = ({ signal } = new AbortController()) => ({
   area: defaultLayoutTarget,
+  direction: "right" as const,
   signal,
   onProgress: () => {},
 });

@@ -1,5 +1,3 @@
-import type { ElkNode } from "elkjs/lib/elk-api.js";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { LayoutEngine } from "#src/editor/session/ports.ts";
 
 /**
@@ -21,14 +19,8 @@ export function createLayoutEngine(startWorker: () => Worker): LayoutEngine {
         worker.onerror = () => reject(new Error("the layout worker stopped"));
         signal.addEventListener("abort", () => reject(signal.reason));
       });
-      // Candidates and groups often have the same graph.
-      const results = new Map<string, Promise<ElkNode>>();
-      const runElk = (graph: ElkNode): Promise<ElkNode> => {
-        signal.throwIfAborted();
-        return getOrCreate(results, JSON.stringify(graph), () => elk.layout(graph));
-      };
       try {
-        return await Promise.race([interrupted, chooseLayout(design, request, runElk)]);
+        return await Promise.race([interrupted, chooseLayout(design, request, (graph) => elk.layout(graph))]);
       } finally {
         elk.terminateWorker();
       }

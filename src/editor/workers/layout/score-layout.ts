@@ -1,132 +1,133 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
-import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
-import { type Box, overlaps, routeLength, type Size } from "#src/core/design/geometry/box.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
+import {
+  type Box,
+  boxBetween,
+  overlaps,
+  routeLength,
+  type Size,
+  segmentsAlong,
+} from "#src/core/design/geometry/box.ts";
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
-import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
+import { countOverlaps } from "#src/core/design/layout/place-notes.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { endpointsInLayoutOrder } from "#src/core/design/queries.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { findFlaws } from "./find-flaws.ts";
 
-export interface LayoutScore {
-  /** The zoom at which the diagram fits the target. */
+export interface ScoredLayout {
+  readonly design: Design;
+  readonly boxes: ReadonlyMap<string, Box>;
+  /** The zoom at which the diagram fits the target, up to the limit of an automatic fit. */
   readonly zoom: number;
-  /** True if every name that can be whole on a compact card is whole at that zoom. */
-  readonly isLegible: boolean;
-  readonly isVertical: boolean;
+  /** The number of crossings and backward connections. */
+  readonly tangles: number;
+  readonly followsDirection: boolean;
+  /** True if nothing overlaps, matching groups look the same, and most cards are aligned. */
+  readonly isNeat: boolean;
   /** Lower is better. */
   readonly cost: number;
 }
 
-/** The cost of each fault, which is then divided by the number of connections. `length` is per canvas unit. */
+/** The cost of each fault, which is then divided by the number of connections. `length` and `leader` are per canvas unit. */
 const weights = {
   crossing: 0.8,
   throughCard: 3,
   backward: 1.5,
-  stacked: 0.25,
+  sideways: 0.4,
+  turnsBack: 2,
+  misaligned: 0.5,
   bend: 0.12,
   detour: 0.5,
   length: 0.0003,
+  leader: 0.006,
   hiddenLabel: 0.5,
 };
-const penalties = { illegible: 2, noIcons: 0.05 };
+const penalties = { overlap: 100, illegible: 2, unevenTwins: 1, otherDirection: 0.5 };
 /** Finding crossings takes quadratic time. */
 const maxRoutedEdges = 400;
 
 /** Rates a positioned design by how large it appears in the target, and by its connections as the canvas routes them. */
-export function scoreLayout(design: Design, target: Size): LayoutScore {
-  const { nodeBoxes, obstacles, bounds } = sceneOf(design, kindDirectory.isContainer);
-  const zoom = Math.min(target.width / bounds.width, target.height / bounds.height);
-  const isLegible = zoom >= neededZoomOf(design);
-  const isVertical = flowsDown(design, nodeBoxes);
-  const [axis, length] = isVertical ? (["y", "height"] as const) : (["x", "width"] as const);
-  const flowCost = sumBy(endBoxesOf(design, nodeBoxes), ([from, to]) => {
-    if (to[axis] >= from[axis] + from[length]) return 0;
-    return to[axis] + to[length] <= from[axis] ? weights.backward : weights.stacked;
-  });
-  const faults = flowCost + (design.edges.size > maxRoutedEdges ? 0 : routingCost(design, obstacles));
+export function scoreLayout(design: Design, target: Size, direction: FlowDirection): ScoredLayout {
+  const scene = sceneOf(design, kindDirectory.isContainer);
+  const boxes = itemBoxesOf(design, kindDirectory.isContainer);
+  const zoom = Math.min(1.25, target.width / scene.bounds.width, target.height / scene.bounds.height);
+  const headings = headingsOf(design, boxes);
+  const countHeadings = (sign: number): number =>
+    headings.filter(({ x, y }) => (direction === "right" ? x : y) === sign).length;
+  const followsDirection = directionOf(headings) === direction;
+  const flaws = findFlaws(design, boxes);
+  const routing = design.edges.size > maxRoutedEdges ? { crossings: 0, cost: 0 } : scoreRoutes(scene);
+  const faults =
+    routing.cost +
+    weights.leader * sumBy(scene.annotations, ({ line }) => routeLength(line ?? [])) +
+    weights.backward * countHeadings(-1) +
+    weights.sideways * countHeadings(0) +
+    weights.turnsBack * flaws.turnsBack +
+    weights.misaligned * flaws.misaligned;
   // Once cards show their icons, clear connections matter more than zoom.
-  const sizeCost =
-    -0.7 * Math.log(Math.min(zoom, cardScales.small.minZoom)) -
-    0.3 * Math.log(Math.min(zoom, cardScales.whole.minZoom));
+  const sizeCost = -0.3 * Math.log(Math.min(zoom, cardScales.small.minZoom)) - 0.7 * Math.log(Math.min(zoom, 0.95));
   return {
+    design,
+    boxes,
     zoom,
-    isLegible,
-    isVertical,
+    followsDirection,
+    tangles: routing.crossings + countHeadings(-1),
+    isNeat: flaws.overlaps + flaws.unevenTwins === 0 && flaws.misaligned <= headings.length / 4,
     cost:
       sizeCost +
-      (isLegible ? 0 : penalties.illegible) +
-      (zoom < cardScales.small.minZoom ? penalties.noIcons : 0) +
-      faults / Math.max(1, design.edges.size),
+      faults / Math.max(1, design.edges.size) +
+      penalties.overlap * flaws.overlaps +
+      penalties.unevenTwins * Math.sign(flaws.unevenTwins) +
+      (zoom < neededZoomOf(design) ? penalties.illegible : 0) +
+      (followsDirection ? 0 : penalties.otherDirection),
   };
 }
 
 /** Returns the lowest zoom at which the names are legible. Ignores names that only a full card can show. */
-export function neededZoomOf(design: Design): number {
+function neededZoomOf(design: Design): number {
   const cards = [...design.nodes.values()].filter(({ kind }) => !kindDirectory.isContainer(kind));
   const zooms = cards.map(({ id }) => legibleZoomOf(nodeName(design, id)));
   return Math.max(legibleZoomOf("a"), ...zooms.filter((zoom) => zoom < cardScales.whole.minZoom));
 }
 
-/** Returns true if nearly all connections lead down, and they don't also tend to the right. */
-export function flowsDown(design: Design, boxes: ReadonlyMap<string, Box>): boolean {
-  const ends = endBoxesOf(design, boxes);
-  const down = ends.filter(([from, to]) => to.y >= from.y + from.height).length;
-  const right = ends.filter(([from, to]) => to.x >= from.x + from.width).length;
-  const left = ends.filter(([from, to]) => from.x >= to.x + to.width).length;
-  return ends.length > 1 && down >= 0.8 * ends.length && right - left <= ends.length / 3;
+export function labelOf(design: Design, edge: DesignEdge): string {
+  return edgeTextOf(design, edge, undefined, { hasMetrics: true, isQuiet: false, hitRatio: null, isCut: false }).label;
 }
 
-/** Returns the ways to wrap a connection's label without truncating it, or none if it has no label. */
-export function labelShapesOf(design: Design, edge: DesignEdge): readonly LabelShape[] {
-  const { label } = edgeTextOf(design, edge, undefined, {
-    hasMetrics: true,
-    isQuiet: false,
-    hitRatio: null,
-    isCut: false,
-  });
-  return label === ""
-    ? []
-    : labelShapes(label).filter(({ lines }, index) => index === 0 || !lines.at(-1)?.endsWith("…"));
+/** Returns the ways to wrap a label without truncating it. */
+function wholeShapesOf(label: string): readonly LabelShape[] {
+  return labelShapes(label).filter(({ lines }, index) => index === 0 || !lines.at(-1)?.endsWith("…"));
 }
 
-function endBoxesOf(design: Design, boxes: ReadonlyMap<string, Box>): readonly (readonly [Box, Box])[] {
-  return [...design.edges.values()].flatMap((edge) => {
-    const [from, to] = endpointsInLayoutOrder(edge).map((id) => boxes.get(id));
-    return from && to && from !== to ? [[from, to] as const] : [];
-  });
-}
-
-function routingCost(design: Design, obstacles: ReadonlyMap<string, Box>): number {
-  const routes = routeEdges(obstacles, styledEdges(design, catalog));
+function scoreRoutes(scene: Scene): { readonly crossings: number; readonly cost: number } {
+  const { design, obstacles } = scene;
+  const routes = routeScene(scene, catalog);
   const paths = [...routes.values()].map(({ points }) => points);
-  const lines = paths.flatMap(linesOf);
+  const lines = paths.flatMap(segmentsAlong).map((segment) => boxBetween(...segment));
   const upright = lines.filter(({ width }) => width === 0);
   // Merged connections cross at the same point, which counts once.
   const crossings = new Set(
     lines.flatMap((line) => upright.filter((other) => overlaps(line, other)).map(({ x }) => `${x} ${line.y}`)),
   );
   const cards = [...obstacles.values()];
-  const labels = new Map(
-    [...design.edges]
-      .map(([id, edge]) => [id, labelShapesOf(design, edge)] as const)
-      .filter(([, shapes]) => shapes.length > 0),
-  );
-  return (
+  const labels = new Map<string, readonly LabelShape[]>();
+  for (const [id, edge] of design.edges) {
+    const label = labelOf(design, edge);
+    if (label !== "") labels.set(id, wholeShapesOf(label));
+  }
+  const cost =
     weights.crossing * crossings.size +
-    weights.throughCard * lines.filter((line) => cards.some((card) => overlaps(line, card))).length +
+    weights.throughCard * sumBy(lines, (line) => countOverlaps(line, cards)) +
     weights.bend * (lines.length - routes.size) +
     weights.length * sumBy(paths, routeLength) +
     weights.detour * paths.filter(({ length }) => length > 4).length +
-    weights.hiddenLabel * (labels.size - placeLabels(routes, labels, cards, "leave-out").size)
-  );
-}
-
-function linesOf(points: readonly Position[]): readonly Box[] {
-  const corners = points.map((point) => ({ ...point, width: 0, height: 0 }));
-  return corners.slice(1).map((_, index) => boundingBoxOf(corners.slice(index, index + 2)));
+    weights.hiddenLabel * (labels.size - placeLabels(routes, labels, cards, "leave-out").size);
+  return { crossings: crossings.size, cost };
 }

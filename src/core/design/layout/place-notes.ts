@@ -1,0 +1,64 @@
+import type { Annotation, Design, Position } from "../document.ts";
+import { type Box, boxBetween, containsBox, expandBox, overlaps, segmentsAlong } from "../geometry/box.ts";
+import { routeEdges } from "../geometry/edge-routing.ts";
+import { noteLeaderLine } from "../geometry/note-leader-line.ts";
+import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import type { IsContainer } from "../kind-directory.ts";
+import { withPlacements } from "../placements.ts";
+import { anchorIdOf, positionIn } from "../queries.ts";
+import { findClearSpot } from "./find-clear-spot.ts";
+
+/** Penalties for a spot, as distances in canvas units. `growth` is per unit by which the diagram grows. */
+const costs = { line: 600, border: 400, hiddenLeader: 250, growth: { width: 1, height: 0.3 } } as const;
+/** Leaves space for a connection's label. */
+const lineClearance = 14;
+
+/** Returns true for the annotations that a layout can put anywhere: notes, text, tables, legends, and images. */
+export function isMovableNote({ type, locked }: Annotation): boolean {
+  return !locked && ["note", "text", "image"].includes(type);
+}
+
+/** Moves each annotation to the nearest spot to its wanted box that's clear of cards, connections, and borders. */
+export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isContainer: IsContainer): Design {
+  if (wanted.size === 0) return design;
+  const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
+  const groups = containers.map(({ box }) => box);
+  const edges = [...design.edges.values()].map(({ id, source, target }) => ({ id, source, target }));
+  const lines = [...routeEdges(nodeBoxes, edges, groups).values()]
+    .flatMap(({ points }) => segmentsAlong(points))
+    .map((segment) => expandBox(boxBetween(...segment), lineClearance));
+  const solids = [...nodeBoxes.values()];
+  for (const { annotation, box } of annotations)
+    if (annotation.type !== "frame" && annotation.type !== "arrow" && !wanted.has(annotation.id)) solids.push(box);
+  const positions = new Map<string, Position>();
+  for (const { annotation } of annotations) {
+    const box = wanted.get(annotation.id);
+    if (box === undefined) continue;
+    const subject = nodeBoxes.get(annotation.pinnedTo ?? "");
+    const bounds = boundingBoxOf([...solids, ...groups, subject ?? box]);
+    const costOf = (spot: Box): number => {
+      const { width, height } = boundingBoxOf([bounds, spot]);
+      const leader = subject && noteLeaderLine(spot, subject);
+      return (
+        costs.growth.width * width +
+        costs.growth.height * height +
+        costs.line * countOverlaps(spot, lines) +
+        costs.border * groups.filter((group) => coversBorder(spot, group)).length +
+        (leader ? costs.hiddenLeader * countOverlaps(boxBetween(...leader), solids) : 0)
+      );
+    };
+    const spot = findClearSpot(box, solids, costOf, groups);
+    solids.push(spot);
+    positions.set(annotation.id, positionIn(design, anchorIdOf(annotation), spot));
+  }
+  return withPlacements(design, { positions });
+}
+
+export function countOverlaps(box: Box, others: readonly Box[]): number {
+  return others.reduce((count, other) => count + Number(overlaps(box, other)), 0);
+}
+
+/** A group's title counts as part of its border. */
+function coversBorder(spot: Box, group: Box): boolean {
+  return overlaps(spot, expandBox(group, 8)) && !containsBox(expandBox(group, -8, -24), spot);
+}
