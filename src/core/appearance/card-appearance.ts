@@ -4,12 +4,14 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { recordName } from "#src/core/design/names.ts";
+import type { Color } from "#src/core/design/style/style.ts";
 import { type LoadState, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
 import { chosenMachineOf, machineCount, nodeCaption, zoneSpread } from "./node-appearance.ts";
+import { categoryColors, type DiagramPalette, swatchOf } from "./palette.ts";
 import { unnamedProductOf } from "./products-of.ts";
 import { type Bar, hasHotShard, shardBars, utilizationBar } from "./shard-bars.ts";
 import { type CardCategory, cardCategoryOf } from "./tile-shapes.ts";
@@ -36,6 +38,10 @@ export interface CardAppearance {
   /** Such as "3 zones". Empty unless the model spreads the component's machines. */
   readonly zones?: string;
   readonly category: CardCategory;
+  /** The user's color, which replaces the category's on the card, but not on its tile. */
+  readonly color?: Color | undefined;
+  /** Set if the card was resized. */
+  readonly width?: number | undefined;
   readonly machineCount: number;
   readonly state: LoadState | "down";
   readonly isBottleneck: boolean;
@@ -82,6 +88,8 @@ export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardApp
     caption,
     subtitle: caption,
     category: cardCategoryOf(kind.category),
+    color: node.highlight,
+    width: node.size?.width,
     machineCount: count,
     state: "ok",
     isBottleneck: false,
@@ -103,6 +111,8 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
     zones: zoneCount > 1 ? formatUnits(zoneCount, "zone") : "",
     isSource: kind.role === "source",
     category: cardCategoryOf(kind.category),
+    color: node.highlight,
+    width: node.size?.width,
     machineCount: count,
     state: "ok",
     isBottleneck,
@@ -132,6 +142,15 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   if (shards === undefined || loaded.status === null || !/^[\d,]+ shards/.test(card.caption)) return loaded;
   const prefix = hasHotShard(shards) ? "Hot:" : "Max";
   return { ...loaded, status: { ...loaded.status, prefix }, shardBars: shardBars(shards) };
+}
+
+export function cardColors(
+  { category, color }: CardAppearance,
+  palette: DiagramPalette,
+): ReturnType<typeof categoryColors> {
+  if (color === undefined) return categoryColors(category, palette);
+  const { ink, fill } = swatchOf(color, palette);
+  return { accent: ink, tint: fill };
 }
 
 export function withUtilization(card: CardAppearance, utilization: number, state: LoadState): CardAppearance {

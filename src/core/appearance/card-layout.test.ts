@@ -6,11 +6,11 @@ import {
   cardScales,
   detailLevelAt,
   detailLevels,
+  headerColumns,
   layoutCaption,
   layoutName,
   legibleZoomOf,
   type NameOptions,
-  nameLeft,
 } from "./card-layout.ts";
 
 const full: NameOptions = { level: "whole", isSketch: false };
@@ -79,7 +79,7 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (name) => {
         const { lines, fontSize, lineHeight, hasTile } = layoutName(name, options);
-        const left = hasTile ? nameLeft.besideTile : nameLeft.alone;
+        const left = headerColumns[hasTile ? options.level : "tiny"].textLeft;
         for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThanOrEqual(194);
         const headerHeight = options.isSketch ? 74 : cardScales[options.level].headerHeight - 1;
         expect(lines.length * lineHeight).toBeLessThanOrEqual(headerHeight);

@@ -1,6 +1,9 @@
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { breakPolicies, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import { tileSize } from "./tile-shapes.ts";
 
 /**
  * A card's levels of detail, from the largest on screen to the smallest. "whole" and "medium" have a size and a row
@@ -42,7 +45,7 @@ export interface NameLayout {
   readonly lines: readonly string[];
   readonly fontSize: number;
   readonly lineHeight: number;
-  /** False if the name needs the tile's space. */
+  /** False if the name needs the tile's space. The tile then moves to the card's top edge. */
   readonly hasTile: boolean;
   readonly isTruncated: boolean;
 }
@@ -51,54 +54,61 @@ export interface NameLayout {
 interface NameStyle {
   readonly fontSize: number;
   readonly maxLines: number;
-  readonly hasTile: boolean;
 }
 
-/** The distance from a card's left edge to its name. Keep these in sync with the card's CSS. */
-export const nameLeft = { besideTile: 51, alone: 7 } as const;
-/** `textWidth` overestimates by 3%, so a name ends about 5 units before this. */
-const nameRight = { besideTile: 189, alone: 194 } as const;
-/** `textWidth` overestimates by 3%, so a caption of this width ends inside the card. */
-const captionWidth = 145;
+const compactColumns = { tileLeft: 6, tile: 26, textLeft: 37, textRight: 0 };
+const nameColumn = { tileLeft: 0, tile: 0, textLeft: 7, textRight: 0 };
 
-const withTile = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: true });
-const alone = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: false });
+/** The tile's size, and distances from a card's sides. `textWidth` overestimates by 3%, which adds to the right one. */
+export const headerColumns: Readonly<Record<NodeDetailLevel, typeof nameColumn>> = {
+  whole: { tileLeft: 9, tile: tileSize, textLeft: 51, textRight: 5 },
+  medium: compactColumns,
+  small: compactColumns,
+  least: nameColumn,
+  tiny: nameColumn,
+};
+/** `textWidth` overestimates by 3%, so a caption of this width ends inside a card of the default size. */
+const captionWidth = 145;
 
 /** Groups of styles in order of preference. A name breaks inside an identifier before it tries the next group. */
 type NameStyles = readonly (readonly NameStyle[])[];
 
-/** Sizes from `largest` down in small steps, so that a long name is only as much smaller than the others as it must be. */
-function shrinking(largest: number, smallest: number, height: number): NameStyles {
-  return Array.from({ length: 2 * (largest - smallest) + 1 }, (_, step) => {
-    const fontSize = largest - step / 2;
-    return [alone(fontSize, Math.min(3, Math.floor(height / fontSize)))];
+export interface NameSpace extends Size {
+  /** The width that a compact card's name gains if the tile moves aside. */
+  readonly spareWidth: number;
+}
+
+/** Returns the space on a card of the default size. A sketch has no metrics, so its name can use the full height. */
+export function nameSpaceOf({ level, isSketch }: NameOptions): NameSpace {
+  const { textLeft, textRight } = headerColumns[level];
+  return {
+    width: nodeSize.width - textLeft - textRight,
+    height: isSketch ? 70 : cardScales[level].headerHeight - 1,
+    spareWidth: level === "whole" ? 0 : textLeft - nameColumn.textLeft,
+  };
+}
+
+/** The largest and smallest font size of a name on a compact card. */
+const compactSizes = { medium: [17, 13], small: [22, 16], least: [26, 16], tiny: [30, 16] } as const;
+
+function stylesOf({ level, isSketch }: NameOptions, { width, height }: Size): NameStyles {
+  // A tall card has space for more lines.
+  const extraLines = height > nodeSize.height ? 2 : 0;
+  const style = (fontSize: number, lines: number): NameStyle => ({
+    fontSize,
+    maxLines: Math.min(lines + extraLines, Math.floor(height / fontSize)),
   });
-}
-
-/** A sketch has no metrics, so its name can use the card's full height. */
-function nameHeightOf(level: NodeDetailLevel, isSketch: boolean): number {
-  return isSketch ? 70 : cardScales[level].headerHeight - 1;
-}
-
-function stylesOf(level: NodeDetailLevel, isSketch: boolean): NameStyles {
-  const height = nameHeightOf(level, isSketch);
-  switch (level) {
-    case "whole":
-      return isSketch
-        ? [[withTile(18, 2), withTile(16, 2), withTile(14.2, 3), withTile(13, 3)], [withTile(11, 4)]]
-        : [
-            [withTile(15, 1), withTile(14.2, 1), withTile(13, 1), withTile(14.2, 2), withTile(13, 2)],
-            [withTile(12, 2), withTile(11, 3)],
-          ];
-    case "medium":
-      return [[withTile(17, 2), alone(17, 2)], ...shrinking(17, 13, height)];
-    case "small":
-      return [[withTile(22, 2), alone(22, 2)], ...shrinking(22, 16, height)];
-    case "least":
-      return shrinking(26, 16, height);
-    case "tiny":
-      return shrinking(30, 16, height);
+  if (level !== "whole") {
+    const [largest, usual] = compactSizes[level];
+    const smallest = width < captionWidth ? 11 : usual;
+    // In small steps, so that a long name is only as much smaller than the others as it must be.
+    return Array.from({ length: 2 * (largest - smallest) + 1 }, (_, step) => [style(largest - step / 2, 3)]);
   }
+  if (isSketch) return [[style(18, 2), style(16, 2), style(14.2, 3), style(13, 3)], [style(11, 4)]];
+  return [
+    [style(15, 1), style(14.2, 1), style(13, 1), style(14.2, 2), style(13, 2)],
+    [style(12, 2), style(11, 3)],
+  ];
 }
 
 export interface NameOptions {
@@ -112,10 +122,18 @@ const layouts = new GenerationalCache<NameLayout>(4000);
  * Fits a name on a card. It breaks between words, or else at the hyphens and capitals of an identifier, but never
  * inside a word. If no style fits, it truncates the end, and any word that is wider than the card.
  */
-export function layoutName(name: string, { level, isSketch }: NameOptions): NameLayout {
-  return layouts.getOrCreate(`${level} ${isSketch} ${name}`, () =>
-    fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), stylesOf(level, isSketch), nameHeightOf(level, isSketch)),
-  );
+export function layoutName(name: string, options: NameOptions, space: NameSpace = nameSpaceOf(options)): NameLayout {
+  const { level, isSketch } = options;
+  return layouts.getOrCreate(`${level} ${isSketch} ${space.width} ${space.height} ${space.spareWidth} ${name}`, () => {
+    const fitTo = (width: number) => fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), stylesOf(options, space), width);
+    const beside = fitTo(space.width);
+    const isCramped = space.spareWidth > 0 && beside.fontSize * cardScales[level].minZoom < minLegibleFontSize;
+    const fitted = isCramped ? fitTo(space.width + space.spareWidth) : beside;
+    const { fontSize, lines } = fitted;
+    const naturalHeight = Math.round(fontSize * (fontSize < 20 ? 1.18 : 1.06));
+    const lineHeight = Math.min(naturalHeight, Math.floor(space.height / lines.length));
+    return { ...fitted, lineHeight, hasTile: headerColumns[level].tile > 0 && !isCramped };
+  });
 }
 
 /** In pixels. */
@@ -137,17 +155,15 @@ export function legibleZoomOf(name: string): number {
   return lowest;
 }
 
-function fitName(name: string, groups: NameStyles, height: number): NameLayout {
-  const widthOf = ({ hasTile }: NameStyle): number =>
-    hasTile ? nameRight.besideTile - nameLeft.besideTile : nameRight.alone - nameLeft.alone;
+function fitName(name: string, groups: NameStyles, width: number): Omit<NameLayout, "lineHeight" | "hasTile"> {
   const fontOf = ({ fontSize }: NameStyle) => ({ size: fontSize, weight: 600 }) as const;
-  let last = { style: withTile(0, 1), lines: [name] as readonly string[] };
+  let last = { style: { fontSize: 0, maxLines: 1 }, lines: [name] as readonly string[] };
   for (const group of groups) {
     for (const policy of [breakPolicies.atBlanks, breakPolicies.atSigns]) {
       for (const style of group) {
-        const lines = wrapParagraph(name, fontOf(style), () => widthOf(style), policy);
-        const fits = lines.every((text) => textWidth(text, style.fontSize, 600) <= widthOf(style));
-        if (fits && lines.length <= style.maxLines) return toLayout(lines, style, height, false);
+        const lines = wrapParagraph(name, fontOf(style), () => width, policy);
+        const fits = lines.every((text) => textWidth(text, style.fontSize, 600) <= width);
+        if (fits && lines.length <= style.maxLines) return { lines, fontSize: style.fontSize, isTruncated: false };
         last = { style, lines };
       }
     }
@@ -155,24 +171,20 @@ function fitName(name: string, groups: NameStyles, height: number): NameLayout {
   const { style, lines } = last;
   const kept = lines.slice(0, Math.min(style.maxLines, lines.length) - 1);
   const rest = kept.reduce((text, line) => text.slice(line.length).trimStart(), name);
-  const truncated = [...kept, rest].map((text) => truncateToWidth(text, fontOf(style), widthOf(style)));
-  return toLayout(truncated, style, height, true);
+  const truncated = [...kept, rest].map((text) => truncateToWidth(text, fontOf(style), width));
+  return { lines: truncated, fontSize: style.fontSize, isTruncated: true };
 }
 
-function toLayout(
-  lines: readonly string[],
-  { fontSize, hasTile }: NameStyle,
-  height: number,
-  isTruncated: boolean,
-): NameLayout {
-  const lineHeight = Math.min(Math.round(fontSize * (fontSize < 20 ? 1.18 : 1.06)), Math.floor(height / lines.length));
-  return { lines, fontSize, lineHeight, hasTile, isTruncated };
-}
-
-interface CaptionSource {
+export interface CaptionSource {
   readonly subtitle: string;
   readonly zones?: string | undefined;
   readonly isSource?: boolean | undefined;
+}
+
+interface CaptionSpace {
+  readonly width: number;
+  /** Whether a line fits below the name. Defaults to the answer for a card of the default size. */
+  readonly hasLine?: boolean;
 }
 
 /** Returns the line that's centered with the name, and the line that shares its space with the card's numbers. */
@@ -180,31 +192,33 @@ export function layoutCaption(
   { subtitle, zones = "", isSource }: CaptionSource,
   { lines }: NameLayout,
   { level, isSketch }: NameOptions,
+  { width, hasLine }: CaptionSpace = { width: captionWidth },
 ): readonly [string, string] {
   const { fontSize } = cardScales[level];
   const isLegible = hasMetricText(level) || (isSource && level === "small");
   const repeatsName = subtitle.toLowerCase() === lines.join(" ").toLowerCase();
   if (!isLegible || repeatsName) return ["", ""];
-  const size = fitCaption(subtitle, fontSize);
-  if (isSketch || isSource) return [lines.length < (level === "whole" ? 4 : 3) ? size : "", ""];
-  if (zones === "") return lines.length === 1 ? [size, ""] : ["", size];
-  const fits = (text: string): boolean => textWidth(text, fontSize) <= captionWidth;
-  if (lines.length === 1) return fits(`${size}, ${zones}`) ? [`${size}, ${zones}`, ""] : [size, zones];
+  const size = fitCaption(subtitle, fontSize, width);
+  if (isSketch || isSource) return [(hasLine ?? lines.length < (level === "whole" ? 4 : 3)) ? size : "", ""];
+  const isBelowName = hasLine ?? lines.length === 1;
+  if (zones === "") return isBelowName ? [size, ""] : ["", size];
+  const fits = (text: string): boolean => textWidth(text, fontSize) <= width;
+  if (isBelowName) return fits(`${size}, ${zones}`) ? [`${size}, ${zones}`, ""] : [size, zones];
   const both = `${size.split(", ")[0]}, ${zones}`;
   return ["", fits(both) ? both : zones];
 }
 
 /** Drops clauses from the end of a caption until it fits on one line. */
-export function fitCaption(caption: string, fontSize: number): string {
+export function fitCaption(caption: string, fontSize: number, width = captionWidth): string {
   // Azure's prefix would leave no space for the size.
   const clauses = caption.replace("Standard_", "").split(/(?=, )|(?<=\D)(?= × )/);
   // "2 replicas" implies the primary, but not the other way around.
-  if (caption.startsWith("1 primary, ") && textWidth(caption, fontSize) > captionWidth)
-    return fitCaption(caption.replace("1 primary, ", ""), fontSize);
-  while (clauses.length > 1 && textWidth(clauses.join(""), fontSize) > captionWidth) clauses.pop();
+  if (caption.startsWith("1 primary, ") && textWidth(caption, fontSize) > width)
+    return fitCaption(caption.replace("1 primary, ", ""), fontSize, width);
+  while (clauses.length > 1 && textWidth(clauses.join(""), fontSize) > width) clauses.pop();
   const text = clauses.join("");
   // An instance type's size says more than the name of its service, and a rate needs no noun.
-  const isTooWide = textWidth(text, fontSize) > captionWidth;
+  const isTooWide = textWidth(text, fontSize) > width;
   const shortened = isTooWide ? text.replace(/(?<=× )(db|cache|kafka|mq|ml)\.|\.search$| req(?=\/)/, "") : text;
-  return truncateToWidth(shortened, { size: fontSize }, captionWidth);
+  return truncateToWidth(shortened, { size: fontSize }, width);
 }

@@ -1,13 +1,14 @@
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { type CardAppearance, type CardMetric, formatCardMetric } from "./card-appearance.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "./card-layout.ts";
 
 /** The metrics at the left and right ends of a line. */
 export type NumberRow = readonly [CardMetric | null, CardMetric | null];
 
-/** The width of a card's bar, and of the numbers above it. */
-export const rowWidth = 172;
+/** The width of the bar and the numbers on a card of the default size. */
+const rowWidth = 172;
 export const minRowGap = 6;
 
 /**
@@ -26,10 +27,11 @@ export function shownNumbers(
 
 /** Returns a card's own numbers. A collapsed group names the component that its bar shows. */
 export function numberRows(card: CardAppearance, level: NodeDetailLevel): readonly NumberRow[] {
-  const { throughput, status, worstName, isBlocked } = card;
+  const { throughput, status, worstName, isBlocked, width = nodeSize.width } = card;
   if ((throughput ?? status) === null) return [];
-  if (isBlocked && status !== null) return [[level === "whole" ? status : { ...status, label: "" }, null]];
-  if (worstName === undefined || !hasMetricText(level)) return [fitRow([throughput, status], level)];
+  if (isBlocked && status !== null)
+    return [[level === "whole" && width >= nodeSize.width ? status : { ...status, label: "" }, null]];
+  if (worstName === undefined || !hasMetricText(level)) return [fitRow([throughput, status], level, width)];
   const { fontSize: size } = cardScales[level];
   const label = truncateToWidth(worstName, { size }, rowWidth - minRowGap - metricWidth(status, size));
   return [
@@ -39,10 +41,14 @@ export function numberRows(card: CardAppearance, level: NodeDetailLevel): readon
 }
 
 /** Shortens a row for a compact card. If both metrics still don't fit, the rate stays unless something is wrong. */
-export function fitRow([rate, status]: NumberRow, level: NodeDetailLevel): NumberRow {
+export function fitRow(
+  [rate, status]: NumberRow,
+  level: NodeDetailLevel,
+  cardWidth: number = nodeSize.width,
+): NumberRow {
   const { fontSize } = cardScales[level];
   const fits = (left: CardMetric | null): boolean =>
-    metricWidth(left, fontSize) + minRowGap + metricWidth(status, fontSize) <= rowWidth;
+    metricWidth(left, fontSize) + minRowGap + metricWidth(status, fontSize) <= rowWidth + cardWidth - nodeSize.width;
   if (level === "whole" && fits(rate)) return [rate, status];
   const shortRate = rate && { value: rate.value + rate.label.replace(/^\w+/, ""), label: "" };
   if (status === null || (hasMetricText(level) && fits(shortRate))) return [shortRate, status];

@@ -3,6 +3,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { addTo, ascending, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -49,7 +50,7 @@ export function groupAppearance(
 ): GroupAppearance {
   const components = (members.get(group.id) ?? []).flatMap((node) => {
     const kind = catalog.get(node.kind);
-    return kind === undefined || kind.isContainer ? [] : [{ kind, ...stateOf(node, kind) }];
+    return kind === undefined || kind.isContainer || isShape(node) ? [] : [{ kind, ...stateOf(node, kind) }];
   });
   const total = components.length;
   const downCount = components.filter(({ card }) => card.state === "down").length;
@@ -65,7 +66,8 @@ export function groupAppearance(
     label: "down",
     state: "over",
   };
-  const caption = total === 0 ? "Empty group" : formatUnits(total, "component");
+  const caption =
+    !members.get(group.id)?.some(isShape) && total === 0 ? "Empty group" : formatUnits(total, "component");
   const kinds = countBy(components, ({ kind }) => kind);
   const categories = Object.keys(tileShapes);
   return {
@@ -75,6 +77,7 @@ export function groupAppearance(
       caption,
       subtitle: caption,
       category: "platform",
+      color: group.highlight,
       machineCount: total,
       worstName: isDown ? "" : (worst?.card.name ?? ""),
       state: isDown ? "down" : (loadState ?? (isDegraded ? "near" : "ok")),

@@ -7,6 +7,7 @@ import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
+import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
 import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
@@ -43,6 +44,7 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
           onCommit={(name, oldName) => run("Rename", renameKeepingProduct, { id: node.id, name, oldName })}
         />
       </FieldRow>
+      {kind.isContainer ? null : <DescriptionField node={node} />}
       <LogoField node={node} kind={kind} />
       <div className={styles["actions"]}>
         <KindMenuButton design={design} node={node} label="Change type" />
@@ -53,6 +55,18 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
       <PresetNote node={node} kind={kind} />
       <KindPageDialog kind={kind} open={isPageOpen} onClose={() => setPageOpen(false)} />
     </InspectorGroup>
+  );
+}
+
+export function DescriptionField({ node }: Pick<NodeProps, "node">): JSX.Element {
+  const { run } = useSessionCommands();
+  return (
+    <TextField
+      label="Description"
+      multiline
+      value={node.description ?? ""}
+      onCommit={(text) => run("Edit description", setDescription, { id: node.id, text })}
+    />
   );
 }
 

@@ -6,6 +6,7 @@ import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
@@ -26,11 +27,16 @@ import { NodeStatus } from "./node-status.tsx";
 import { NodeTargets } from "./node-targets.tsx";
 import { NodeBill, NodeResources } from "./node-usage.tsx";
 import { nodeSettingsForm } from "./settings-form.ts";
+import { ShapeInspector } from "./shape-inspector.tsx";
 import { TraitsGroup } from "./traits-group.tsx";
 import { useMainSettings } from "./use-main-settings.ts";
 
+export function NodeInspector(props: NodeProps): JSX.Element {
+  return isShape(props.node) ? <ShapeInspector {...props} /> : <ComponentInspector {...props} />;
+}
+
 /** Shows a component's status, fixes, capacity, and product, and then its collapsed details. */
-export function NodeInspector({ design, node, kind }: NodeProps): JSX.Element {
+function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);
   const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;

@@ -1,6 +1,6 @@
 import type { CardMetric } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { minRowGap, type NumberRow, rowWidth } from "#src/core/appearance/card-numbers.ts";
+import { minRowGap, type NumberRow } from "#src/core/appearance/card-numbers.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Bar } from "#src/core/appearance/shard-bars.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -29,7 +29,7 @@ export function drawNumbers(
   const height = Math.max(18, fontSize);
   const widthOf = (metric: CardMetric | null): number => runsOf(metric, fontSize).at(-1)?.end ?? 0;
   const drawn = rows.flatMap(([left, right], index) => {
-    const width = Math.max(rowWidth, widthOf(left) + minRowGap + widthOf(right));
+    const width = Math.max(card.width - 2 * metricsLayout.inset, widthOf(left) + minRowGap + widthOf(right));
     const x = card.x + (card.width - width) / 2;
     const y = card.y + card.height - rowBottoms[level] - (rows.length - index) * height;
     const baseline = baselineAt(y + height / 2, fontSize);

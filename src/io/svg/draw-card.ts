@@ -1,27 +1,29 @@
-import { type CardAppearance, formatCardMetric, tagAppearance } from "#src/core/appearance/card-appearance.ts";
-import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
 import {
-  cardScales,
-  hasMetricText,
-  layoutCaption,
-  layoutName,
-  type NodeDetailLevel,
-  nameLeft,
-} from "#src/core/appearance/card-layout.ts";
-import { type NumberRow, rowWidth } from "#src/core/appearance/card-numbers.ts";
+  type CardAppearance,
+  cardColors,
+  formatCardMetric,
+  tagAppearance,
+} from "#src/core/appearance/card-appearance.ts";
+import { descriptionFont, layoutCard } from "#src/core/appearance/card-content.ts";
+import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
+import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import type { NumberRow } from "#src/core/appearance/card-numbers.ts";
+import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
-import { tileSize } from "#src/core/appearance/tile-shapes.ts";
+import { type DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawBars, drawNumbers, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
-import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
+import { baselineAt, escapeXml, num, svgRect, svgText, type TextStyle } from "./svg-text.ts";
 
 export interface CardOptions {
   readonly level: NodeDetailLevel;
@@ -36,13 +38,14 @@ const radius = 10;
 
 /** Draws a card as the canvas shows it. Its tooltip has the full name, caption, and numbers. */
 export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
-  const { card, group } = drawn;
+  const { node, card, group } = drawn;
+  if (isShape(node)) return marksToSvg(shapeMarks(node, box, palette));
   const { level, severity, journeyRole } = options;
   const isSketch = options.isSketch && group === undefined;
   const { onOver } = palette;
   const isOver = card.state === "over";
   const inks = isOver ? { ...palette, ink: onOver, muted: onOver, overText: onOver, bar: onOver } : palette;
-  const fill = isOver ? palette.over : categoryColors(card.category, palette).tint;
+  const fill = isOver ? palette.over : cardColors(card, palette).tint;
   const numbers = [card.throughput, card.status].map((metric) => metric !== null && formatCardMetric(metric));
   return [
     `<g><title>${escapeXml(joinNonEmpty([card.name, card.caption, card.zones, ...numbers], ", "))}</title>`,
@@ -61,15 +64,16 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
 function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, palette: DiagramPalette): string {
   const x = box.x + metricsLayout.inset;
   const height = hasMetricText(level) ? 4 : 6;
-  const track = { x, y: box.y + box.height - 6 - height, width: rowWidth, height };
+  const track = { x, y: box.y + box.height - 6 - height, width: box.width - 2 * metricsLayout.inset, height };
   const bar = card.bar === null ? "" : drawBars(track, card.shardBars ?? [card.bar], palette);
   if (group === undefined) return bar;
   if (hasMetricText(level)) return drawGroupBody(box, group, palette) + bar;
   return svgText(x, box.y + 82, card.caption, { size: 20, ink: palette.ink }) + bar;
 }
 
-function drawSheets(box: Box, { machineCount, category, state }: CardAppearance, palette: DiagramPalette): string {
-  const { accent, tint } = categoryColors(category, palette);
+function drawSheets(box: Box, card: CardAppearance, palette: DiagramPalette): string {
+  const { machineCount, state } = card;
+  const { accent, tint } = cardColors(card, palette);
   const paint =
     state === "over"
       ? `fill="${palette.overWash}" stroke="${palette.over}"`
@@ -87,8 +91,8 @@ function drawFace(
   journeyRole: CardOptions["journeyRole"],
   palette: DiagramPalette,
 ): string {
-  const { category, state } = card;
-  const { accent } = categoryColors(category, palette);
+  const { state, color } = card;
+  const { accent } = cardColors(card, palette);
   const outline = (paint: string): string => svgRect(expandBox(box, -0.5), radius, `fill="none" ${paint}`);
   if (state === "down")
     return svgRect(box, radius, 'fill="url(#down)"') + outline(`stroke="${palette.over}" stroke-dasharray="3 2"`);
@@ -96,7 +100,7 @@ function drawFace(
   const normalOutline =
     journeyRole === "on-path"
       ? `stroke="${palette.brand}"`
-      : `stroke="${accent}" stroke-opacity="${isFaded ? 0.32 : 0.42}"`;
+      : `stroke="${accent}" stroke-opacity="${isFaded ? 0.32 : color ? 1 : 0.42}"`;
   return [
     // Translucent rectangles stand in for shadows, because presentation software drops filters.
     state === "over"
@@ -109,29 +113,29 @@ function drawFace(
 }
 
 function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
-  const { card } = drawn;
-  const { level, isSketch, rows } = options;
-  const layout = layoutName(card.name, options);
-  const { lines, fontSize, lineHeight, hasTile } = layout;
-  const [caption, lastLine] = layoutCaption(card, layout, options);
-  const { fontSize: size, headerHeight } = cardScales[level];
-  const left = box.x + (hasTile ? nameLeft.besideTile : nameLeft.alone);
-  const padding = hasMetricText(level) ? 7 : 2;
-  const middle = box.y + (isSketch || card.isSource ? box.height : headerHeight + padding) / 2;
-  const nameHeight = lines.length * lineHeight;
-  const captionHeight = size + 3;
-  const top = middle - (nameHeight + (caption === "" ? 0 : captionHeight)) / 2;
-  const nameStyle = { size: fontSize, ink: palette.ink, isStrong: true, isRightToLeft: isRightToLeft(card.name) };
-  const drawCaption = (y: number, text: string): string =>
-    svgText(left, baselineAt(y + captionHeight / 2, size), text, { size, ink: palette.muted });
-  return [
-    hasTile ? drawTile(box.x + 9, middle - tileSize / 2, tileSize, drawn, palette) : "",
-    ...lines.map((line, index) =>
-      svgText(left, baselineAt(top + (index + 0.5) * lineHeight, fontSize), line, nameStyle),
-    ),
-    drawCaption(top + nameHeight, caption),
-    rows.length > 0 ? "" : drawCaption(box.y + box.height - 30, lastLine),
+  const { card, node, group } = drawn;
+  // A collapsed group lists its contents below a header of the default size.
+  const content = layoutCard({ ...card, description: node.description }, group ? nodeSize : box, options);
+  const { isStacked, tile, text, name } = content;
+  const x = box.x + text.x + (isStacked ? text.width / 2 : 0);
+  let top = box.y + text.y;
+  const drawLine = (line: string, height: number, style: TextStyle): string => {
+    top += height;
+    return svgText(x, baselineAt(top - height / 2, style.size), line, {
+      ...style,
+      align: isStacked ? "middle" : "left",
+    });
+  };
+  const nameStyle = { size: name.fontSize, ink: palette.ink, isStrong: true, isRightToLeft: isRightToLeft(card.name) };
+  const muted = { size: cardScales[options.level].fontSize, ink: palette.muted };
+  const header = [
+    tile === null ? "" : drawTile(box.x + tile.x, box.y + tile.y, tile.width, drawn, palette),
+    ...name.lines.map((line) => drawLine(line, name.lineHeight, nameStyle)),
+    ...content.description.map((line) => drawLine(line, descriptionFont.lineHeight, { ...muted, ...descriptionFont })),
+    drawLine(content.caption, muted.size + 3, muted),
   ].join("");
+  top = box.y + box.height - 30;
+  return options.rows.length > 0 ? header : header + drawLine(content.lastLine, muted.size + 3, muted);
 }
 
 export function drawRiskIcon({ x, y }: Position, severity: Severity, palette: DiagramPalette): string {

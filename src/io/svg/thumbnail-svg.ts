@@ -1,21 +1,24 @@
-import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
-import { isGroup } from "#src/core/appearance/is-group.ts";
-import { categoryColors, type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { cardColors, sketchAppearance } from "#src/core/appearance/card-appearance.ts";
+import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
+import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
+import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { headPaths, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import type { logoOf } from "../logos/logo-of.ts";
 import { type DrawnCard, defineLogos, drawTile, xlinkNamespace } from "./draw-tile.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
 import { num, svgRect } from "./svg-text.ts";
 
 /** The approximate display size in pixels. Stroke widths are tuned for this size. */
@@ -43,7 +46,7 @@ export function renderThumbnailSvg(
   };
   const containers = scene.containers.filter(({ id }) => {
     const node = scene.design.nodes.get(id);
-    return node !== undefined && !isGroup(node);
+    return node !== undefined && !isHiddenGroup(node);
   });
   const { x, y, width, height } = boundingBoxOf([...scene.nodeBoxes.values(), ...containers.map(({ box }) => box)]);
   // Canvas units per thumbnail pixel.
@@ -63,9 +66,7 @@ export function renderThumbnailSvg(
   const elements = [
     logos === "" ? "" : `<defs>${logos}</defs>`,
     ...containers.map(({ box }) => svgRect(box, 4 * unit, containerPaint)),
-    ...[...routeEdges(scene.obstacles, styledEdges(scene.design, catalog)).values()].map(({ points }) =>
-      drawConnection(points, unit, palette),
-    ),
+    ...[...routeScene(scene, catalog).values()].map(({ points }) => drawConnection(points, unit, palette)),
     ...cards.map((drawn) => drawFarCard(drawn.box, drawn, unit, palette)),
   ];
   const view = [x - margin, y - margin, width + 2 * margin, height + 2 * margin].map(num).join(" ");
@@ -81,8 +82,9 @@ function drawConnection(points: readonly Position[], unit: number, { connection 
 }
 
 function drawFarCard(box: Box, drawn: DrawnCard, unit: number, palette: DiagramPalette): string {
+  if (isShape(drawn.node)) return marksToSvg(shapeMarks(drawn.node, box, palette).slice(0, 1));
   const { category, state } = drawn.card;
-  const { accent, tint } = categoryColors(category, palette);
+  const { accent, tint } = cardColors(drawn.card, palette);
   const outline =
     state === "near" || state === "over"
       ? `stroke="${palette[state]}" stroke-width="${num(1.75 * unit)}"`

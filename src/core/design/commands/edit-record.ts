@@ -100,12 +100,9 @@ export function removeRecord(design: Design, table: TableName, id: string): Comm
 }
 
 /** Sets one field of a node, or removes it if the value is undefined. The other fields keep their identity. */
-export function setNodeField<Key extends "name" | "product" | "reason" | "monthlyCost" | "failureAnswers">(
-  design: Design,
-  id: string,
-  key: Key,
-  value: DesignNode[Key],
-): CommandResult {
+export function setNodeField<
+  Key extends "name" | "description" | "product" | "reason" | "monthlyCost" | "failureAnswers",
+>(design: Design, id: string, key: Key, value: DesignNode[Key]): CommandResult {
   const node = design.nodes.get(id);
   if (node === undefined) return rejectUnknownId("nodes", id);
   const changed = withField(node, key, value);

@@ -7,7 +7,7 @@ import { annotationSize } from "../geometry/annotation-text.ts";
 import { roundPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { nodeSize } from "../node-sizes.ts";
+import { shownSize } from "../layout/shown-size.ts";
 import { ancestorsOf, anchorChainOf, canvasItem, positionIn } from "../queries.ts";
 import { applyIfValid, checkContainer, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
 import { withRecord } from "./edit-record.ts";
@@ -127,7 +127,7 @@ export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto
   const pinnedNote: Annotation = {
     ...omit(note, "parent"),
     pinnedTo: onto,
-    position: { x: 0, y: nextNoteOffset(others) },
+    position: { x: 0, y: nextNoteOffset(design.nodes.get(onto), others) },
   };
   return succeed(withRecord(moved.value, "annotations", pinnedNote));
 };
@@ -136,7 +136,7 @@ export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto
 const leaderLength = 14;
 
 /** Returns the first free y offset below a node and its pinned notes, relative to the node's top edge. */
-function nextNoteOffset(notes: readonly Annotation[]): number {
+function nextNoteOffset(node: DesignNode | undefined, notes: readonly Annotation[]): number {
   const bottoms = notes.map((note) => (note.position?.y ?? 0) + annotationSize(note).height);
-  return Math.max(nodeSize.height, ...bottoms) + leaderLength;
+  return Math.max(node ? shownSize(node, () => false).height : 0, ...bottoms) + leaderLength;
 }

@@ -12,6 +12,7 @@ import {
 } from "#src/core/appearance/group-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
@@ -95,6 +96,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
         (isUnchanged || isOffSlide) && cardStyles["dimmed"],
       )}
       data-category={card.category}
+      data-colour={card.color}
       data-sheets={!hasMetricText(level) || card.state === "down" ? 0 : sheetCount(card.machineCount)}
       data-shown={shown}
       title={size === "far" ? card.name : undefined}
@@ -110,7 +112,8 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
             subtitle={card.subtitle}
             level={size}
             isSketch={false}
-            isRenaming={isRenaming}
+            editing={isRenaming ? "name" : null}
+            {...nodeSize}
           />
           <span className={styles["contents"]} title={inventory}>
             {hasMetricText(level)

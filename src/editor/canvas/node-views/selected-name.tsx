@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
-import { layoutName } from "#src/core/appearance/card-layout.ts";
+import { layoutCard } from "#src/core/appearance/card-content.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas } from "../canvas-context.ts";
@@ -20,7 +22,9 @@ export function SelectedName(): ReactElement | null {
     if (node?.name === undefined || state.selectedNodes.size > 1) return null;
     if (size === "far") return node.name;
     const options = { level: size, isSketch: !shouldShowMetrics(state) };
-    return isCard(node) && layoutName(node.name, options).isTruncated ? node.name : null;
+    if (!isCard(node) || isShape(node)) return null;
+    const text = { name: node.name, subtitle: "", description: node.description };
+    return layoutCard(text, (!node.collapsed && node.size) || nodeSize, options).name.isTruncated ? node.name : null;
   });
   return name === null ? null : <NameLabel id={id} name={name} />;
 }

@@ -1,15 +1,17 @@
-import { memo, type ReactElement } from "react";
-import { layoutCaption, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { tileSize } from "#src/core/appearance/tile-shapes.ts";
+import { type CSSProperties, memo, type ReactElement } from "react";
+import { descriptionFont, layoutCard } from "#src/core/appearance/card-content.ts";
+import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { NameEditor } from "../text/name-editor.tsx";
+import { NodeTextEditor, type NodeTextField } from "../text/node-text-editor.tsx";
 import styles from "./card.module.css";
 
-interface CardHeaderProps {
+interface CardHeaderProps extends Size {
   readonly node: DesignNode;
   readonly caption: string;
   readonly subtitle: string;
@@ -19,25 +21,36 @@ interface CardHeaderProps {
   readonly isSketch: boolean;
   /** Replaces the subtitle, and also shows on small cards. */
   readonly note?: string | undefined;
-  readonly isRenaming: boolean;
+  readonly editing: NodeTextField | null;
 }
 
-/** The tile, name, and size. The tooltip has whatever they omit. */
+const descriptionStyle: CSSProperties = {
+  fontSize: descriptionFont.size,
+  lineHeight: `${descriptionFont.lineHeight}px`,
+};
+
+/** The tile, name, description, and size. The tooltip has whatever they omit. */
 export const CardHeader = memo(function CardHeader(props: CardHeaderProps): ReactElement {
-  const { node, caption, zones, level, isSketch, note, isRenaming } = props;
+  const { node, caption, zones, level, note, editing } = props;
   const name = recordName(node);
-  const options = { level, isSketch };
-  const layout = layoutName(name, options);
+  // An empty description needs a line while it's edited.
+  const description = node.description ?? (editing === "description" ? "" : undefined);
+  const content = layoutCard({ ...props, name, description }, props, props);
+  const { name: layout, tile, text } = content;
   const hasNote = note !== undefined && level !== "least" && level !== "tiny";
-  const [visibleCaption, lastLine] = hasNote ? [note, ""] : layoutCaption(props, layout, options);
+  const [visibleCaption, lastLine] = hasNote ? [note, ""] : [content.caption, content.lastLine];
   const isShortened = layout.isTruncated || visibleCaption !== caption;
+  const tilePosition = { "--tile-x": `${tile?.x}px`, "--tile-y": `${tile?.y}px` } as CSSProperties;
+  const column: CSSProperties = { left: text.x, width: text.width, textAlign: content.isStacked ? "center" : "left" };
   return (
-    <div className={styles["header"]} title={isShortened ? joinNonEmpty([name, caption, zones], "\n") : undefined}>
-      {layout.hasTile ? (
-        <ComponentTile kind={node.kind} node={node} size={tileSize} className={styles["tile"]} />
-      ) : null}
-      <span className={styles["text"]}>
-        {isRenaming ? (
+    <div
+      className={styles["header"]}
+      style={tilePosition}
+      title={isShortened ? joinNonEmpty([name, caption, zones], "\n") : undefined}
+    >
+      {tile && <ComponentTile kind={node.kind} node={node} size={tile.width} className={styles["tile"]} />}
+      <span className={styles["text"]} style={{ ...column, top: text.y, height: text.height }}>
+        {editing === "name" ? (
           <NameEditor id={node.id} name={name} className={styles["editor"]} />
         ) : (
           <span
@@ -49,9 +62,22 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
             {layout.lines.join("\n")}
           </span>
         )}
+        {editing === "description" ? (
+          <NodeTextEditor node={node} field={editing} style={descriptionStyle} />
+        ) : (
+          description && (
+            <span className={styles["description"]} style={descriptionStyle}>
+              {content.description.join("\n")}
+            </span>
+          )
+        )}
         {visibleCaption === "" ? null : <span className={styles["caption"]}>{visibleCaption}</span>}
-        {lastLine === "" ? null : <span className={styles["lastLine"]}>{lastLine}</span>}
       </span>
+      {lastLine === "" ? null : (
+        <span className={styles["lastLine"]} style={column}>
+          {lastLine}
+        </span>
+      )}
     </div>
   );
 });

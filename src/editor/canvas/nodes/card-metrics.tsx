@@ -32,11 +32,12 @@ export function CardMetrics({ card, level }: CardMetricsProps): ReactElement {
 interface StepMetricsProps {
   /** The card's own ID, and then those of the components that it hides. */
   readonly ids: readonly string[];
+  readonly width?: number;
   readonly level: NodeDetailLevel;
 }
 
 /** The selected journey's rate and latency at a card. */
-export function StepMetrics({ ids, level }: StepMetricsProps): ReactElement | null {
+export function StepMetrics({ ids, level, width }: StepMetricsProps): ReactElement | null {
   // Every report has a new path.
   const path = useUi(journeyHighlightSlice)?.path;
   const { design, report } = useSessionCommands().store.getState();
@@ -44,7 +45,7 @@ export function StepMetrics({ ids, level }: StepMetricsProps): ReactElement | nu
   const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
   return (
     <div className={styles["step"]} data-step-numbers="">
-      {renderRow(fitRow(stepNumbers(report, path, ids, rateNoun), level), 0)}
+      {renderRow(fitRow(stepNumbers(report, path, ids, rateNoun), level, width), 0)}
     </div>
   );
 }

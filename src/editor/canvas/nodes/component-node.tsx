@@ -5,7 +5,10 @@ import { tagAppearance } from "#src/core/appearance/card-appearance.ts";
 import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { shownNumbers } from "#src/core/appearance/card-numbers.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useIsDimmed, useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
@@ -25,17 +28,22 @@ import { StepBadge } from "../journey/step-badge.tsx";
 import { areRenderPropsEqual, type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { ExpandedShards } from "../shards/expanded-shards.tsx";
 import { NameEditor } from "../text/name-editor.tsx";
+import type { NodeTextField } from "../text/node-text-editor.tsx";
 import { describeNodeForScreenReader } from "../text/screen-reader-text.ts";
+import { descriptionKey } from "../text/start-editing.ts";
 import styles from "./card.module.css";
 import { CardHeader } from "./card-header.tsx";
 import { CardMetrics, StepMetrics } from "./card-metrics.tsx";
 import { CardTagLabel } from "./card-tag.tsx";
 import nodeStyles from "./node.module.css";
+import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
+import { ShapeBody } from "./shape-body.tsx";
 import { type CardSources, isSketched, useCard } from "./use-card.ts";
 
 /** Renders a component. Its metrics are read from the session by ID, never through React Flow's node data. */
-export const ComponentNode = memo(function ComponentNode({ data, selected, dragging }: NodeProps<DesignFlowNode>) {
+export const ComponentNode = memo(function ComponentNode(props: NodeProps<DesignFlowNode>) {
+  const { data, selected, dragging, width = 0, height = 0 } = props;
   const { id } = data.record;
   const node = useUi(playbackSlice, ({ fixedDesign }) => fixedDesign?.nodes.get(id)) ?? data.record;
   const hasMetrics = useSession((state) => state.redaction?.includes(id) ?? shouldShowMetrics(state));
@@ -54,11 +62,32 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const hasReport = useSession(({ report }) => report !== null);
   const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
-  const isRenaming = useCanvas((state) => state.renaming === id);
+  const editing = useCanvas(({ renaming }) => editedField(renaming, id));
   const kind = catalog.get(node.kind);
   if (kind === undefined) return <div className={styles["card"]}>{node.name ?? id}</div>;
   // Handles keep their size on screen, so they would cover the neighbors of a tiny card.
   const hasHandles = !dragging && (isExpanded || textLevelOf(size) !== "tiny");
+  const handles = (
+    <>
+      <EdgeAnchor className={nodeStyles["anchor"]} />
+      {hasHandles && <ConnectionHandles id={id} selected={selected} />}
+      {hasHandles && selected && <Resizer record={data.record} />}
+    </>
+  );
+  const className = classNames(
+    journeyRole === "on-path" && styles["onPath"],
+    journeyRole === "off-path" && styles["offPath"],
+    selected && styles["selected"],
+    (isTarget || isOutlined) && styles["target"],
+    isDimmed && styles["dimmed"],
+  );
+  if (isShape(node))
+    return (
+      <div className={classNames(styles["shape"], className)} data-shape={node.shape}>
+        <ShapeBody node={node} width={width} height={height} editing={editing} />
+        {handles}
+      </div>
+    );
   return (
     <Card
       sources={{
@@ -70,37 +99,41 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
         impact: impact ?? undefined,
         isUnaffected: impact === null,
       }}
-      size={isExpanded || isRenaming ? textLevelOf(size) : size}
+      size={isExpanded || editing ? textLevelOf(size) : size}
       isExpanded={isExpanded}
       severity={severity}
       note={note}
       hasNumbers={hasAllNumbers || live !== undefined || Boolean(impact)}
       isOnPath={hasReport && journeyRole === "on-path"}
-      isRenaming={isRenaming}
-      className={classNames(
-        journeyRole === "on-path" && styles["onPath"],
-        journeyRole === "off-path" && styles["offPath"],
-        selected && styles["selected"],
-        (isTarget || isOutlined) && styles["target"],
-        isDimmed && styles["dimmed"],
-      )}
+      editing={editing}
+      className={className}
+      width={width}
+      height={height}
     >
-      <EdgeAnchor className={nodeStyles["anchor"]} />
       {isExpanded ? (
         <ExpandedShards
           id={id}
           selected={selected}
           riskIcon={<RiskIcon id={id} severity={severity} />}
-          nameEditor={isRenaming ? <NameEditor id={id} name={node.name ?? id} className={styles["editor"]} /> : null}
+          nameEditor={editing ? <NameEditor id={id} name={node.name ?? id} className={styles["editor"]} /> : null}
         />
       ) : null}
       {size === "far" || journeyRole !== "on-path" ? null : <StepBadge id={id} />}
-      {hasHandles ? <ConnectionHandles id={id} selected={selected} /> : null}
+      {handles}
     </Card>
   );
-}, areRenderPropsEqual);
+}, arePropsEqual);
 
-interface CardProps {
+function arePropsEqual(before: NodeProps<DesignFlowNode>, next: NodeProps<DesignFlowNode>): boolean {
+  return areRenderPropsEqual(before, next) && before.width === next.width && before.height === next.height;
+}
+
+function editedField(renaming: string | null, id: string): NodeTextField | null {
+  if (renaming === id) return "name";
+  return renaming !== null && renaming === descriptionKey(id) ? "description" : null;
+}
+
+interface CardProps extends Size {
   readonly sources: CardSources;
   readonly size: ScreenSize;
   readonly isExpanded: boolean;
@@ -109,7 +142,7 @@ interface CardProps {
   readonly note: string | undefined;
   readonly hasNumbers: boolean;
   readonly isOnPath: boolean;
-  readonly isRenaming: boolean;
+  readonly editing: NodeTextField | null;
   readonly className: string | undefined;
   readonly children: ReactNode;
 }
@@ -119,7 +152,7 @@ interface CardProps {
  * it gets its other elements as children.
  */
 function Card(props: CardProps): ReactElement {
-  const { sources, size, isExpanded, severity, note, hasNumbers, isOnPath, isRenaming, className, children } = props;
+  const { sources, size, isExpanded, severity, note, hasNumbers, isOnPath, editing, className, children } = props;
   const { node, kind } = sources;
   const card = useCard(sources);
   const isSketch = isSketched(sources);
@@ -134,7 +167,6 @@ function Card(props: CardProps): ReactElement {
         styles["card"],
         styles[size],
         styles[card.state],
-        isExpanded && styles["expanded"],
         isNameOnly && styles["nameOnly"],
         className,
       )}
@@ -142,10 +174,11 @@ function Card(props: CardProps): ReactElement {
       data-shown={shown}
       data-role={card.mark?.role}
       data-category={card.category}
+      data-colour={card.color}
       data-sheets={hasFace && hasMetricText(level) && card.state !== "down" ? sheetCount(card.machineCount) : 0}
     >
       <span id={descriptionId(node.id)} hidden>
-        {describeNodeForScreenReader(card, kind, severity)}
+        {joinNonEmpty([describeNodeForScreenReader(card, kind, severity), node.description], ", ")}
       </span>
       {!hasFace ? null : (
         <div className={styles["face"]}>
@@ -158,10 +191,12 @@ function Card(props: CardProps): ReactElement {
             level={size}
             isSketch={isSketch}
             note={isSketch ? note : undefined}
-            isRenaming={isRenaming}
+            editing={editing}
+            width={props.width}
+            height={props.height}
           />
           {isNameOnly ? null : <CardMetrics card={card} level={size} />}
-          {isNameOnly || shown !== "step" ? null : <StepMetrics ids={[node.id]} level={size} />}
+          {isNameOnly || shown !== "step" ? null : <StepMetrics ids={[node.id]} level={size} width={props.width} />}
           {size === "tiny" ? null : <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />}
         </div>
       )}

@@ -5,6 +5,7 @@ import { defaultEdgeMode } from "#src/core/compile/resolve/resolve-edges.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
@@ -82,7 +83,8 @@ export function describeEdgeForScreenReader(
 ): string {
   const metrics = edgeReport(report, edge.id);
   const phrases = [`${nameOf(design, edge.source)} to ${nameOf(design, edge.target)}`];
-  phrases.push(edge.drawnOnly === true ? "display only" : (metrics?.mode ?? configuredMode(design, edge)));
+  if (!touchesShape(design, edge))
+    phrases.push(edge.drawnOnly === true ? "display only" : (metrics?.mode ?? configuredMode(design, edge)));
   if (label !== "") phrases.push(label);
   if (metrics !== undefined) phrases.push(formatRate(metrics.callsPerSecond).replace("/s", " per second"));
   return phrases.join(", ");

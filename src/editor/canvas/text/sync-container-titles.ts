@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { isGroup } from "#src/core/appearance/is-group.ts";
+import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
@@ -15,7 +15,7 @@ export function computeTitleBoxes(canvas: CanvasStore): ReadonlyMap<string, Box>
   const titles = new Map<string, Box>();
   for (const node of groups.design.nodes.values()) {
     const box = boxes.get(node.id);
-    if (box === undefined || isCard(node) || isGroup(node)) continue;
+    if (box === undefined || isCard(node) || isHiddenGroup(node)) continue;
     titles.set(node.id, titleBox(box, node.name ?? catalog.get(node.kind)?.title ?? node.id, fontSize, polylines));
   }
   return titles;

@@ -1,6 +1,7 @@
 import { type CardAppearance, formatCardMetric, noMetrics } from "#src/core/appearance/card-appearance.ts";
 import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { type LiveNode, liveStateAt, pointAt } from "#src/core/metrics/simulation/live-state.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
@@ -48,7 +49,9 @@ export function createFrameRenderer(
     context.fillText(text, x, y, background.width - 2 * inset);
   }
 
-  function drawNode(id: string, { x, y, width }: Box, live: LiveNode): void {
+  function drawNode(id: string, { x, y: top, width, height }: Box, live: LiveNode): void {
+    // The metrics stay at the bottom of a taller card.
+    const y = top + height - nodeSize.height;
     const { inset: padding, baseline, barTop } = metricsLayout;
     const [left, contentWidth] = [x + padding, width - 2 * padding];
     const { state, throughput, status, bar } = liveAppearance(blankCard, live, request.rateNouns.get(id) ?? "req");

@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { containsBox, overlaps } from "#src/core/design/geometry/box.ts";
+import { cardHeightFor, layoutCard } from "./card-content.ts";
+import { detailLevels } from "./card-layout.ts";
+
+const description = "Auth\nRate limits for each tenant\nTLS";
+const card = { name: "API gateway", subtitle: "3 instances", description };
+const sketch = { level: "whole", isSketch: true } as const;
+const names = ["API", "Application Load Balancer", "Customer notification preferences service eu-west-1"];
+
+test("stacks a tall card's content in its center", () => {
+  const { tile, text } = layoutCard(card, { width: 130, height: 330 }, sketch);
+  expect(tile).toMatchObject({ x: 48, y: 330 - text.y - text.height });
+  expect(text.x + text.width / 2).toBe(65);
+});
+
+test("truncates a description if a file's card is too small for it", () => {
+  const options = { ...sketch, isSketch: false };
+  expect(layoutCard(card, { width: 194, height: 76 }, options).description).toEqual(["Auth…"]);
+  expect(layoutCard(card, { width: 1, height: 1 }, options).description).toEqual([]);
+});
+
+test.each(detailLevels)("shows the icon for every name or for none at level %s", (level) => {
+  const tileOf = (name: string) =>
+    layoutCard({ name, subtitle: "" }, { width: 194, height: 76 }, { level, isSketch: false }).tile;
+  expect(new Set(names.map((name) => tileOf(name)?.width)).size).toBe(1);
+  expect(tileOf("Application Load Balancer")).toEqual(tileOf("API"));
+});
+
+const sizes = [120, 194, 400].flatMap((width) =>
+  [0, 40, 300].map((extra) => ({ width, height: cardHeightFor(description, width) + extra })),
+);
+const variants = detailLevels.flatMap((level) => [true, false].map((isSketch) => ({ level, isSketch })));
+
+test.each(sizes)("keeps the content inside a card of $width × $height, above its bar", (size) => {
+  for (const options of variants) {
+    for (const name of names) {
+      const content = layoutCard({ ...card, name }, size, options);
+      const area = { x: 0, y: 0, ...size, height: size.height - (options.isSketch ? 0 : 12) };
+      expect(containsBox(area, content.text)).toBe(true);
+      expect(content.tile !== null && overlaps(content.tile, content.text)).toBe(false);
+      if (options.level === "whole") expect(content.description.join(" ")).toBe(description.replaceAll("\n", " "));
+    }
+  }
+});

@@ -1,0 +1,87 @@
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import type { IsContainer } from "#src/core/design/kind-directory.ts";
+import { childrenOf } from "#src/core/design/queries.ts";
+import type { StyleValue } from "#src/core/design/style/style.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { isGroup } from "../is-group.ts";
+import { type DiagramPalette, swatchOf } from "../palette.ts";
+import { type Mark, mark } from "./mark.ts";
+import { textMarks } from "./text-marks.ts";
+
+/** The lengths of a dash and a gap, in line widths. */
+const dashPatterns = { solid: undefined, dashed: [3, 4], dotted: [0.5, 3] } as const;
+
+function border(stroke: string, strokeWidth: number, dash: StyleValue<"dash">): Mark["attributes"] {
+  const strokeDasharray = dashPatterns[dash]?.map((length) => (length * strokeWidth).toFixed(2)).join(" ");
+  return { stroke, strokeWidth, strokeDasharray, strokeLinecap: "round" };
+}
+
+/** The fraction of a shape's width that its text can use. */
+const textFractions = { rectangle: 1, ellipse: 0.85, diamond: 0.7 } as const;
+
+export function shapeTextBox({ shape = "rectangle" }: DesignNode, box: Box): Box {
+  const width = Math.max(24, box.width * textFractions[shape] - 16);
+  return { ...box, x: box.x + (box.width - width) / 2, width };
+}
+
+/** Draws a shape's outline, and then its text. */
+export function shapeMarks(node: DesignNode, box: Box, palette: DiagramPalette): Mark[] {
+  const { shape = "rectangle", highlight, dash = "solid", textSize, align = "center" } = node;
+  const { fill, ink } = highlight ? swatchOf(highlight, palette) : { fill: palette.panel, ink: palette.connection };
+  const paint = { fill, strokeLinejoin: "round", ...border(ink, 1.5, dash) };
+  const { x, y } = centerOf(box);
+  const [rx, ry] = [box.width / 2, box.height / 2];
+  const outlines = {
+    rectangle: mark("rect", { ...box, rx: 4, ...paint }),
+    ellipse: mark("ellipse", { cx: x, cy: y, rx, ry, ...paint }),
+    diamond: mark("path", { d: `M${x} ${box.y}l${[rx, ry, -rx, ry, -rx, -ry].join(" ")}Z`, ...paint }),
+  };
+  const text = joinNonEmpty([node.name, node.description], "\n");
+  const options = { textSize, align, ink: palette.ink, isCentered: true };
+  return [outlines[shape], ...textMarks(text, shapeTextBox(node, box), options, palette)];
+}
+
+export interface ContainerAppearance {
+  readonly body: Mark;
+  readonly name: string;
+  readonly ink: string;
+  readonly isBold: boolean;
+  readonly hasIcon: boolean;
+}
+
+interface ContainerContext {
+  readonly box: Box;
+  readonly kind: ComponentKind | undefined;
+  /** See `hasInnerContainer`. */
+  readonly isOuter: boolean;
+  readonly lineWidth: number;
+}
+
+/** Such a container gets a paler fill, so that nested colors stay light and distinct. */
+export function hasInnerContainer(design: Design, id: string, isContainer: IsContainer): boolean {
+  return childrenOf(design, id).some(({ kind }) => isContainer(kind));
+}
+
+/** Returns a container's body and the style of its title. */
+export function containerAppearance(
+  node: DesignNode,
+  { box, kind, isOuter, lineWidth }: ContainerContext,
+  palette: DiagramPalette,
+): ContainerAppearance {
+  const isOutline = kind?.wash === 1;
+  const { highlight, dash = isOutline ? "dashed" : "solid", name = kind?.title ?? node.id } = node;
+  const swatch = highlight && swatchOf(highlight, palette);
+  const paint = swatch
+    ? { fill: swatch.fill, fillOpacity: isOuter ? 0.25 : 0.6, strokeOpacity: 0.6 }
+    : { fill: palette.panel, fillOpacity: isOutline ? 0 : 0.35 };
+  const line = border(swatch?.ink ?? palette.containerLine, lineWidth, dash);
+  return {
+    body: mark("rect", { ...box, rx: 16, ...paint, ...line }),
+    name,
+    ink: swatch?.ink ?? palette.muted,
+    isBold: swatch !== undefined,
+    hasIcon: !isGroup(node),
+  };
+}

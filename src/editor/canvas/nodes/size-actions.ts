@@ -1,0 +1,84 @@
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { canvasItem } from "#src/core/design/queries.ts";
+import { resizeItem } from "#src/core/editing/drawing/resize-item.ts";
+import { required } from "#src/core/util/required.ts";
+import type { Action } from "#src/editor/session/actions.ts";
+import { describeItems } from "#src/editor/session/describe-items.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
+import { selectedCaller } from "#src/editor/shared/components/node-creation.ts";
+import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { gridStep } from "../alignment.ts";
+import type { CanvasTools } from "../canvas-context.ts";
+import { type Direction, stepOf } from "../directional-navigation.ts";
+import { descriptionKey, startEditing } from "../text/start-editing.ts";
+
+/** Returns the reason that the selection can't be resized, or null if it can. */
+export function resizeBlocker(session: Session): string | null {
+  const { design, selectedNodes, saveState } = session.store.getState();
+  const item = canvasItem(design, selectedId(session));
+  if (saveState.state === "read-only") return saveState.message;
+  if (hasFocusView(session)) return fixedLayoutMessage;
+  if (item === undefined || selectedNodes.size > 1) return "Select one item first.";
+  if (item.locked === true) return "Unlock it first.";
+  // The canvas then shows other positions than the design has.
+  if (uiStore(session).get(expandedNodeSlice) !== null) return "Collapse the shards first.";
+  const isFixed = "type" in item ? item.type === "arrow" || item.type === "freehand" : item.collapsed;
+  return isFixed ? "This item can't be resized." : null;
+}
+
+function selectedId(session: Session): string {
+  const [id = ""] = session.store.getState().selectedNodes;
+  return id;
+}
+
+/** Right and down enlarge the selected item by one grid step, and left and up shrink it. */
+export function resizeByKey({ session, canvas }: CanvasTools, direction: Direction): void {
+  const blocker = resizeBlocker(session);
+  if (blocker !== null) {
+    session.notify("info", blocker);
+    return;
+  }
+  const { design } = session.store.getState();
+  const id = selectedId(session);
+  const { width, height } = required(canvas.getState().boxes.get(id), "the selected item's box");
+  const { x, y } = stepOf(direction);
+  const isImage = design.annotations.get(id)?.type === "image";
+  const step = isImage ? { x: x + y, y: ((x + y) * height) / width } : { x, y };
+  const size = { width: width + step.x * gridStep, height: height + step.y * gridStep };
+  session.runOrNotify(`Resize ${describeItems(design, [id])}`, resizeItem, { id, size }, `resize ${id}`);
+}
+
+export function sizeActions(tools: CanvasTools): readonly Action[] {
+  const { session } = tools;
+  const requireCard: Action["disabledReason"] = (state) =>
+    selectedCaller(state) === null ? "Select one component first." : resizeBlocker(session);
+  return [
+    {
+      id: "resize",
+      name: "Resize by 8 px",
+      group: "arrange",
+      browserShortcuts: ["Alt+Shift+arrow"],
+      keywords: ["width", "height"],
+      disabledReason: () => resizeBlocker(session),
+      run: () => resizeByKey(tools, "right"),
+    },
+    {
+      id: "reset-size",
+      name: "Reset size",
+      group: "arrange",
+      disabledReason: (state) =>
+        requireCard(state) ?? (selectedCaller(state)?.size ? null : "It has the default size."),
+      run: () => session.runOrNotify("Reset size", resizeItem, { id: selectedId(session), size: nodeSize }),
+    },
+    {
+      id: "edit-description",
+      name: "Edit description",
+      group: "edit",
+      keywords: ["subtitle", "details"],
+      disabledReason: requireCard,
+      run: () => startEditing(tools, selectedId(session), descriptionKey(selectedId(session))),
+    },
+  ];
+}

@@ -1,0 +1,26 @@
+import type { JSX } from "react";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
+import { FieldRow } from "./field-row.tsx";
+import styles from "./inspector.module.css";
+import { InspectorFrame } from "./inspector-frame.tsx";
+import { DescriptionField, KindMenuButton, type NodeProps } from "./node-identity.tsx";
+
+export function ShapeInspector({ design, node }: NodeProps): JSX.Element {
+  const { run } = useSessionCommands();
+  const { id, name = "", shape = "" } = node;
+  return (
+    <InspectorFrame title={name || capitalize(shape)} subtitle="Shape">
+      <p className={styles["quiet"]}>This shape and its connections carry no traffic until you choose a type.</p>
+      <div className={styles["actions"]}>
+        <KindMenuButton design={design} node={node} label="Choose type" />
+      </div>
+      <FieldRow isWide>
+        <TextField label="Name" value={name} onCommit={(text) => run("Edit text", renameNode, { id, name: text })} />
+      </FieldRow>
+      <DescriptionField node={node} />
+    </InspectorFrame>
+  );
+}
