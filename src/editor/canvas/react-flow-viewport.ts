@@ -23,6 +23,8 @@ export interface FlowView {
   zoom(): number;
   /** Returns the viewport transform: pixels = canvas units × zoom + offset. */
   viewport(): Viewport;
+  /** Returns the viewport that a running fit is heading for, or else the current one. */
+  destination(): Viewport;
   /** Restores a saved viewport without animation. */
   setViewport(viewport: Viewport): void;
   zoomBy(factor: number): void;
@@ -100,8 +102,17 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
     const uncoveredArea = () => fitAreaFor({ width: 1, height: 1 }, 1).box;
     // Zoom to fit can go below the minimum, so that it always shows everything.
     const limit = (zoom: number) => clamp(zoom, Math.min(zoomBounds.min, flow.getZoom()), zoomBounds.max);
-    const centerIn = (area: Box, box: Box, zoom: number, isInstant?: boolean): void =>
-      void flow.setViewport(centeredViewport(area, box, zoom), animationOptions(isInstant));
+    let heading: Viewport | null = null;
+    const centerIn = (area: Box, box: Box, zoom: number, isInstant?: boolean): void => {
+      const [viewport, options] = [centeredViewport(area, box, zoom), animationOptions(isInstant)];
+      const arrive = (): void => {
+        if (heading === viewport) heading = null;
+      };
+      heading = viewport;
+      void flow.setViewport(viewport, options).then(arrive);
+      // The promise never settles if the user interrupts the animation.
+      setTimeout(() => requestAnimationFrame(arrive), 2 * options.duration);
+    };
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
       toClient: (position) => flow.flowToScreenPosition({ ...position }),
@@ -117,6 +128,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       measureOverlays: () => ({ frame: size(), covered: covered(size()) }),
       zoom: flow.getZoom,
       viewport: flow.getViewport,
+      destination: () => heading ?? flow.getViewport(),
       setViewport: (viewport) => void flow.setViewport({ ...viewport }),
       zoomBy: (factor) => void flow.zoomTo(limit(flow.getZoom() * factor), animationOptions()),
       zoomTo: (zoom) => void flow.zoomTo(limit(zoom), animationOptions()),

@@ -1,11 +1,12 @@
 import { useLayoutEffect } from "react";
-import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, containsBox, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
-import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
+import { refitRequestsSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -17,7 +18,7 @@ import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import { legibleViewport } from "./legible-viewport.ts";
 import { centeredViewport, type FlowView } from "./react-flow-viewport.ts";
-import { allItemIds, boundsOfItems, toScreenBox } from "./reveal-items.ts";
+import { allItemIds, boundsOfItems, revealWithDiagram, toScreenBox } from "./reveal-items.ts";
 import { fitExpansion } from "./shards/follow-expansion.ts";
 
 type Viewport = ReturnType<FlowView["viewport"]>;
@@ -71,7 +72,8 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
         // A focus sets and restores the viewport itself.
         const isFocusChange = wasFocusView || hasFocusView(tools.session);
         if (state.groups !== previous.groups) wasFocusView = hasFocusView(tools.session);
-        if (isFocusChange) return;
+        // Aligning or distributing a selection leaves the view alone.
+        if (isFocusChange || tools.session.store.getState().selectedNodes.size > 1) return;
         if (
           state.boxes !== previous.boxes &&
           !tools.canvas.isDragging() &&
@@ -80,6 +82,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
           requestAnimationFrame(() => fitAll());
       }),
       ui.subscribe(refitRequestsSlice, () => scheduleRefit()),
+      ui.subscribe(typingEndsSlice, () => isFitted(tools) && scheduleRefit()),
       // Selecting a journey shows the journey bar.
       ui.subscribe(selectedJourneySlice, (id, previous) => id !== null && previous === null && scheduleRefit()),
     ];
@@ -93,7 +96,25 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
 
 export function fitDiagram(tools: CanvasTools, maxZoom = maxAutoZoom, isInstant = false): void {
   const bounds = boundsOfItems(tools, allItemIds(tools));
-  if (bounds === null) return;
+  if (bounds !== null) fitBounds(tools, bounds, maxZoom, isInstant);
+}
+
+/**
+ * Brings items that are being added into view. The whole diagram stays in view, unless the user has panned or zoomed to
+ * a part of it.
+ */
+export function revealAddition(tools: CanvasTools, added: Box): void {
+  const { canvas, view } = tools;
+  const { frame, covered } = view.measureOverlays();
+  const viewport = view.destination();
+  if (isUncovered(toScreenBox(added, viewport), frame, covered)) return;
+  const others = [...canvas.getState().boxes.values()].filter((box) => !containsBox(added, box));
+  const showsAll = isFitted(tools) || others.every((box) => isUncovered(toScreenBox(box, viewport), frame, []));
+  if (showsAll) fitBounds(tools, boundingBoxOf([added, ...others]), isFitted(tools) ? 1 : viewport.zoom, false);
+  else revealWithDiagram(tools, added);
+}
+
+function fitBounds(tools: CanvasTools, bounds: Box, maxZoom: number, isInstant: boolean): void {
   const box = withCardOverhang(bounds);
   const { frame, covered } = tools.view.measureOverlays();
   const { box: area, zoom } = findBestFitArea(frame, covered, box, maxZoom);
@@ -155,7 +176,7 @@ function refit(tools: CanvasTools, isInstant: boolean): void {
 /** Returns true if the user hasn't panned or zoomed since the last automatic fit. */
 function isFitted({ session, view }: CanvasTools): boolean {
   const lastFit = uiStore(session).get(lastFitSlice);
-  return lastFit !== null && isSameViewport(lastFit.viewport, view.viewport());
+  return lastFit !== null && isSameViewport(lastFit.viewport, view.destination());
 }
 
 function isSameViewport(first: Viewport, second: Viewport): boolean {

@@ -6,6 +6,7 @@ import { unique } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
+import { typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -131,6 +132,8 @@ function QuickAddInput() {
     const handleKey = (): boolean => {
       if (event.key === "Escape") {
         event.currentTarget.blur();
+        const ui = uiStore(session);
+        if (lastAdded.current.size > 0) ui.set(typingEndsSlice, ui.get(typingEndsSlice) + 1);
         return true;
       }
       if (!isPlain) return false;

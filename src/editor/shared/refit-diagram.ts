@@ -4,6 +4,9 @@ import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.
 /** Counts refit requests. The canvas handles each one after the next render. */
 export const refitRequestsSlice: Slice<number> = defineSlice(() => 0);
 
+/** Counts the times that the user left quick add by keyboard after adding something. */
+export const typingEndsSlice: Slice<number> = defineSlice(() => 0);
+
 /**
  * Fits the diagram into the free area of the canvas. Call this after you cover or uncover part of the canvas, or
  * enlarge the diagram.
