@@ -1,9 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { palettes } from "#src/core/appearance/palette.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
@@ -33,7 +32,8 @@ export async function downloadAnimation(session: Session): Promise<void> {
   });
   const [x = 0, y = 0, width = 1, height = 1] = /viewBox="([^"]*)"/.exec(svg)?.[1]?.split(" ").map(Number) ?? [];
   const { png } = await rasterize(svg, Math.min(1, Math.sqrt(maxPixels / (width * height))));
-  const { nodeBoxes, obstacles } = sceneOf(design, kindDirectory.isContainer);
+  const scene = sceneOf(design, kindDirectory.isContainer);
+  const { nodeBoxes } = scene;
   const { edges } = design;
   const { points, eventLog, traces } = run;
   let reportedStep = -1;
@@ -44,7 +44,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
       nodeBoxes,
       rateNouns: new Map([...nodeBoxes.keys()].map((id) => [id, designFactsOf(design, catalog, id).rateNoun])),
       edges,
-      routes: routeEdges(obstacles, styledEdges(design, catalog)),
+      routes: routeScene(scene, catalog),
       palette: palettes[theme],
       run: { points, eventLog, traces },
       durationMs: availableUntilMs(run),

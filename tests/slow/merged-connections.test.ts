@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
-import { drawnStyleOf, styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { drawnStyleOf, routeScene, styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { drawDiagram } from "#src/io/svg/render-svg.ts";
 import { findBlockedRoutes, findMergeFaults } from "#tests/support/io/route-faults.ts";
@@ -14,9 +13,10 @@ import { sampleOf } from "#tests/support/sample-size.ts";
 test.each([...realisticDesigns, ...generatedDesigns(20)])(
   "$id has no misleading lines or hidden labels",
   ({ open }) => {
-    const { design, obstacles } = sceneOf(open(), kindDirectory.isContainer);
+    const scene = sceneOf(open(), kindDirectory.isContainer);
+    const { design, obstacles } = scene;
     const edges = styledEdges(design, catalog);
-    const routes = routeEdges(obstacles, edges);
+    const routes = routeScene(scene, catalog);
     expect(findMergeFaults(edges, routes)).toEqual([]);
     expect(findBlockedRoutes(obstacles, routes)).toEqual([]);
 

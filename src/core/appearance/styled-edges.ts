@@ -5,6 +5,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { EdgeEnds, StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
+import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import type { Scene } from "#src/core/design/geometry/scene.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
@@ -18,13 +21,19 @@ export function drawnStyleOf(design: Design, catalog: Catalog, edgeId: string): 
 
 /** Returns the connections that a diagram shows, with the styles that let `routeEdges` merge them. */
 export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds[] {
-  return Array.from(collapsedViewOf(design).design.edges.values(), ({ id, source, target, route }) => ({
-    id,
-    source,
-    target,
-    route,
-    style: drawnStyleOf(design, catalog, id),
+  const { nodes, edges } = collapsedViewOf(design).design;
+  return Array.from(edges.values(), (edge) => ({
+    style: drawnStyleOf(design, catalog, edge.id),
+    shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
+    ...edge,
   }));
+}
+
+/** Routes a scene's connections as the canvas does. */
+export function routeScene(scene: Scene, catalog: Catalog): ReadonlyMap<string, EdgeRoute> {
+  const frames = scene.annotations.filter(({ annotation }) => annotation.type === "frame");
+  const groups = [...scene.containers, ...frames].map(({ box }) => box);
+  return routeEdges(scene.obstacles, styledEdges(scene.design, catalog), groups);
 }
 
 function sendsOnlyBatches(design: Design, catalog: Catalog, edgeId: string): boolean {
@@ -42,6 +51,7 @@ function computeStyles(design: Design, catalog: Catalog): ReadonlyMap<string, St
     return kind && { kind, expectations: kind.edges(node?.settings ?? noSettings) };
   };
   const styles = new Map<string, StrokeStyle>();
+  for (const edge of edges.values()) if (touchesShape(design, edge)) styles.set(edge.id, "solid");
   const calls = [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
   for (const [id, outgoing] of groupBy(calls, ({ source }) => source)) {
     const source = endOf(id);

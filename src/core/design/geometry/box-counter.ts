@@ -95,6 +95,7 @@ class WaveletMatrix {
     let found = 0;
     let bit = 1 << this.zeroCounts.length;
     for (const zeroCounts of this.zeroCounts) {
+      if (from === to) break;
       bit >>= 1;
       const zerosFrom = zeroCounts[from] ?? 0;
       const zerosTo = zeroCounts[to] ?? 0;

@@ -1,7 +1,15 @@
 import { appendTo, ascending, groupBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Axis } from "./box-sides.ts";
-import { isSameRoute, laneWidth, type MovableSegment, moveSegment, overlapTolerance } from "./movable-segments.ts";
+import {
+  confine,
+  isSameRoute,
+  laneWidth,
+  type MovableSegment,
+  moveSegment,
+  overlapTolerance,
+} from "./movable-segments.ts";
+import type { Obstacles } from "./obstacles.ts";
 
 /** Distances from the nearest parallel line to try, from clearly apart to barely apart. */
 const gaps = [laneWidth, overlapTolerance, 3, 1.5] as const;
@@ -13,7 +21,7 @@ const stripWidth = 32;
  * Moves each segment that still runs along another to the nearest free position. Unlike lanes, this also moves ports:
  * two edges that swap rows overlap wherever they turn. Returns true if a segment moved.
  */
-export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis): boolean {
+export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis, obstacles: Obstacles): boolean {
   const stripOf = (at: number): number => Math.floor(at / stripWidth);
   const strips = groupBy(segments, ({ at }) => stripOf(at));
   const findNeighbors = (segment: MovableSegment, from: number, to: number): readonly number[] => {
@@ -30,9 +38,11 @@ export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis): 
   let hasMoved = false;
   // Single edges give way first, so that trunks stay centered.
   for (const segment of segments.toSorted(ascending(({ members }) => members.length))) {
-    const { at, min, max, isPinned } = segment;
+    const { at, isPinned } = segment;
     if (isPinned || findNeighbors(segment, at - overlapTolerance, at + overlapTolerance).length === 0) continue;
-    const neighbors = findNeighbors(segment, min - laneWidth, max + laneWidth);
+    // Lines that overlap matter more than the space beside a border.
+    confine(segment, axis, obstacles, overlapTolerance / 2);
+    const neighbors = findNeighbors(segment, segment.min - laneWidth, segment.max + laneWidth);
     const free = neighbors.length > maxNeighbors ? at : nearestFreePosition(segment, neighbors);
     if (free === at) continue;
     if (stripOf(free) !== stripOf(at)) appendTo(strips, stripOf(free), segment);
@@ -40,6 +50,21 @@ export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis): 
     hasMoved = true;
   }
   return hasMoved;
+}
+
+/** Moves each segment that runs along a group's border or title to the nearest position that's clear of them all. */
+export function clearBorders(segments: readonly MovableSegment[], axis: Axis, obstacles: Obstacles): void {
+  const borders = obstacles.borders?.sides[axis];
+  for (const segment of segments) {
+    const wanted = { low: segment.at - laneWidth, high: segment.at + laneWidth };
+    if (borders === undefined || segment.isPinned) continue;
+    const free = borders.freeSpanAround(segment.at, wanted, segment, 0);
+    if (free.low === wanted.low && free.high === wanted.high) continue;
+    confine(segment, axis, obstacles, 0);
+    const within = { low: segment.min - laneWidth, high: segment.max + laneWidth };
+    const query = { along: within, within, across: segment, near: segment.at, except: [], clearance: 0, maxCount: 4 };
+    moveSegment(segment, axis, nearestFreePosition(segment, borders.findAdjacent(query)));
+  }
 }
 
 function nearestFreePosition({ at, min, max }: MovableSegment, neighbors: readonly number[]): number {

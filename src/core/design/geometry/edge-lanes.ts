@@ -1,7 +1,8 @@
 import { appendTo, groupBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
-import { clearOverlaps } from "./clear-overlaps.ts";
+import { clearBorders, clearOverlaps } from "./clear-overlaps.ts";
 import {
+  confine,
   type DraftRoute,
   findMovableSegments,
   isSameRoute,
@@ -31,20 +32,24 @@ const maxOptimizedBundleSize = 120;
 export function separateLanes(routes: readonly DraftRoute[], obstacles: Obstacles): void {
   const axes = ["x", "y"] as const;
   for (const axis of axes) {
-    for (const segment of findMovableSegments(routes, axis, obstacles, maxShift.past))
+    if (obstacles.borders) clearBorders(findMovableSegments(routes, axis, maxShift.beside, true), axis, obstacles);
+    for (const segment of findMovableSegments(routes, axis, maxShift.past)) {
+      confine(segment, axis, obstacles);
       moveSegment(segment, axis, positionAwayFromBoxes(segment, axis));
-    for (const [segment, at] of separateTurns(findMovableSegments(routes, axis, obstacles, maxShift.past)))
-      moveSegment(segment, axis, at);
+    }
+    const turns = findMovableSegments(routes, axis, maxShift.past);
+    for (const segment of turns) confine(segment, axis, obstacles);
+    for (const [segment, at] of separateTurns(turns)) moveSegment(segment, axis, at);
   }
   for (let pass = 0; pass < passes; pass++) {
     for (const axis of axes) {
-      for (const bundle of bundlesOf(findMovableSegments(routes, axis, obstacles, maxShift.beside)))
-        assignLanes(bundle, axis);
+      for (const bundle of bundlesOf(findMovableSegments(routes, axis, maxShift.beside)))
+        assignLanes(bundle, axis, obstacles);
     }
   }
   for (let pass = 0; pass < passes; pass++) {
     const moves = axes.map((axis) =>
-      clearOverlaps(findMovableSegments(routes, axis, obstacles, maxShift.beside, true), axis),
+      clearOverlaps(findMovableSegments(routes, axis, maxShift.beside, true), axis, obstacles),
     );
     if (!moves.includes(true)) break;
   }
@@ -92,7 +97,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
 }
 
 /** Assigns a bundle's segments to lanes around their mean position. Segments that don't overlap can share a lane. */
-function assignLanes(bundle: readonly MovableSegment[], axis: Axis): void {
+function assignLanes(bundle: readonly MovableSegment[], axis: Axis, obstacles: Obstacles): void {
   const ordered = orderByCrossings(bundle);
   const lanes: number[] = [];
   /** Highest lane (parallel track) assigned up to each segment, so that the backward search can stop early. */
@@ -109,6 +114,7 @@ function assignLanes(bundle: readonly MovableSegment[], axis: Axis): void {
   }
   const widest = furthest.at(-1) ?? 0;
   if (widest === 0) return;
+  for (const segment of bundle) confine(segment, axis, obstacles);
   const min = maxOf(ordered, (segment) => segment.min);
   const max = minOf(ordered, (segment) => segment.max);
   const width = Math.max(3, Math.min(laneWidth, (max - min) / widest));

@@ -1,22 +1,36 @@
 import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { PinnedSegment, Position } from "../document.ts";
-import type { Box } from "./box.ts";
+import type { Color, LineStyle, Shape, Side } from "../style/style.ts";
+import { type Box, centerOf, pointBox } from "./box.ts";
 
 /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
 export type StrokeStyle = "solid" | "dashed" | "double" | "dotted";
 
-export interface EdgeEnds {
+export interface EdgeEnds extends LineStyle {
   readonly id: string;
   readonly source: string;
   readonly target: string;
   readonly route?: readonly PinnedSegment[] | undefined;
   /** Only edges with the same style merge. An edge without one never does. */
   readonly style?: StrokeStyle;
+  readonly color?: Color;
+  readonly shapes?: { readonly [End in EdgeEnd]?: Shape | undefined } | undefined;
 }
 
 export type EdgeEnd = "source" | "target";
 
-export type Side = "left" | "right" | "top" | "bottom";
+/** The direction in which an edge leaves each side. */
+export const outward: Readonly<Record<Side, Position>> = {
+  top: { x: 0, y: -1 },
+  right: { x: 1, y: 0 },
+  bottom: { x: 0, y: 1 },
+  left: { x: -1, y: 0 },
+};
+
+export function exitAxisOf(side: Side): "x" | "y" {
+  return side === "left" || side === "right" ? "x" : "y";
+}
 
 /** An edge with its source and target boxes and the sides that it attaches to. */
 export interface SidedEdge {
@@ -25,6 +39,8 @@ export interface SidedEdge {
   readonly target: Box;
   readonly from: Side;
   readonly to: Side;
+  /** True if the user pinned an end to a side that the router wouldn't choose. */
+  readonly isTurned: boolean;
 }
 
 export interface EdgePorts {
@@ -42,6 +58,8 @@ export interface Trunk {
 interface Port {
   readonly box: Box;
   readonly side: Side;
+  /** True on an ellipse or a diamond, where an edge looks best in the middle of the side. */
+  readonly isPointed: boolean;
   /** Offset of the other box's center from this box's center, measured along the side. */
   readonly toward: number;
   /** All ports on the same side, including this one. */
@@ -63,17 +81,32 @@ const minPortSpacing = 10;
 /** Minimum distance between an edge's attachment point and a corner of the box. */
 export const cornerMargin = 8;
 const maxJogToStraighten = 26;
-/** Only the sides of an expanded database are this long. */
-const minLongSide = 240;
+/** Only a resized card or an expanded database has sides this long, by the axis on which edges leave them. */
+const minLongSide = { x: 130, y: 240 } as const;
 
-/** Assigns facing sides to each edge. Skips an edge if either box is missing. */
+/** Assigns each edge its pinned sides, or else facing ones. Skips an edge if either box is missing. */
 export function assignSides(boxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): readonly SidedEdge[] {
   return edges.flatMap((edge) => {
     const source = boxes.get(edge.source);
     const target = boxes.get(edge.target);
     if (source === undefined || target === undefined) return [];
-    return [{ edge, source, target, ...facingSides(source, target, edge.source === edge.target) }];
+    const facing = facingSides(source, target, edge.source === edge.target);
+    const { sourceSide = facing.from, targetSide = facing.to } = edge;
+    const isTurned = sourceSide !== facing.from || targetSide !== facing.to;
+    if (!isTurned) return { edge, source, target, from: sourceSide, to: targetSide, isTurned };
+    const from = edge.sourceSide ?? sideToward(source, target, targetSide);
+    const to = edge.targetSide ?? sideToward(target, source, sourceSide);
+    return { edge, source, target, from, to, isTurned };
   });
+}
+
+/** Chooses the side of a box that needs the fewest turns to reach a given side of another. */
+function sideToward(box: Box, other: Box, side: Side): Side {
+  const axis = exitAxisOf(side);
+  const port = portPosition({ box: other, side, at: sideCenter(other, side) });
+  const isAhead = (centerOf(box)[axis] - port[axis]) * outward[side][axis] >= gapForFacingSides;
+  const isInLine = Math.abs(sideCenter(box, side) - sideCenter(other, side)) < sideLength(other, side) / 2;
+  return isAhead || isInLine ? facingSides(pointBox(port), box).to : side;
 }
 
 /**
@@ -90,9 +123,10 @@ export function edgePorts(
     const add = (members: readonly SidedEdge[]): Port => {
       const side = end === "source" ? sided.from : sided.to;
       const siblings = getOrCreate(bySide, `${sided.edge[end]}|${side}`, (): Port[] => []);
-      const offsets = members.map(offsetOf);
+      const offsets = members.map((member) => offsetOf(member, side));
       const toward = offsets.includes(0) ? 0 : ((end === "source" ? 1 : -1) * sum(offsets)) / offsets.length;
-      const port = { box: sided[end], side, toward, siblings, at: 0, isFixed: false };
+      const isPointed = (sided.edge.shapes?.[end] ?? "rectangle") !== "rectangle";
+      const port = { box: sided[end], side, isPointed, toward, siblings, at: 0, isFixed: false };
       siblings.push(port);
       return port;
     };
@@ -106,11 +140,15 @@ export function edgePorts(
   }));
   for (const ports of bySide.values()) spreadPorts(ports);
   const misalignmentOf = ({ start, end }: (typeof pairs)[number]): number => Math.abs(start.at - end.at);
-  const nearlyStraight = pairs.filter(
-    (pair) => pair.edge.source !== pair.edge.target && misalignmentOf(pair) <= maxJogToStraighten,
-  );
+  const nearlyStraight = pairs.filter((pair) => {
+    const { start, end } = pair;
+    const areOpposite = start.side !== end.side && exitAxisOf(start.side) === exitAxisOf(end.side);
+    const slack = Math.abs(sideLength(start.box, start.side) - sideLength(end.box, end.side)) / 2;
+    const maxJog = clamp(slack + cornerMargin, maxJogToStraighten, 2 * maxJogToStraighten);
+    return areOpposite && (misalignmentOf(pair) <= maxJog || (canSlide(start) && canSlide(end)));
+  });
   for (const { edge, start, end } of nearlyStraight.sort(ascending(misalignmentOf))) {
-    if (trunks.get(edge.id)?.end === "target") straighten(start, end);
+    if (trunks.get(edge.id)?.end === "target" || end.isPointed || canSlide(start)) straighten(start, end);
     else straighten(end, start);
   }
   return new Map(
@@ -145,20 +183,20 @@ function spreadPorts(ports: Port[]): void {
   // The sort is stable, so ties keep their file order.
   ports.sort(ascending(({ toward }) => toward));
   const straight = ports.findIndex(({ toward }) => toward === 0);
-  const isSpreadOut = canAttachOpposite(ports);
   for (const [index, port] of ports.entries()) {
-    const { box, side, toward } = port;
+    const { box, side } = port;
     // A step number would cover an arrowhead near the top of the left side.
     const isStaggered = (side === "top" || (side === "left" && index > straight)) && ports[straight + 1]?.toward !== 0;
     const length = sideLength(box, side) - 2 * cornerMargin;
     port.at =
-      sideCenter(box, side) + (isSpreadOut ? toward : portOffset(index, ports.length, straight, length, isStaggered));
+      sideCenter(box, side) +
+      (canSlide(port) ? oppositeOffset(port, index) : portOffset(index, ports.length, straight, length, isStaggered));
   }
 }
 
 /** Returns how far an edge's target is from being directly opposite its source. */
-export function offsetOf({ source, target, from }: SidedEdge): number {
-  return sideCenter(target, from) - sideCenter(source, from);
+export function offsetOf({ source, target, from }: SidedEdge, side = from): number {
+  return sideCenter(target, side) - sideCenter(source, side);
 }
 
 function sideCenter(box: Box, side: Side): number {
@@ -166,20 +204,24 @@ function sideCenter(box: Box, side: Side): number {
 }
 
 export function isLongSide(box: Box, side: Side): boolean {
-  return sideLength(box, side) >= minLongSide;
+  return sideLength(box, side) >= minLongSide[exitAxisOf(side)];
 }
 
 function sideLength(box: Box, side: Side): number {
   return side === "left" || side === "right" ? box.height : box.width;
 }
 
-/** Returns true if a side is long enough for each edge to attach directly opposite its other end. */
-function canAttachOpposite(sorted: readonly Port[]): boolean {
-  return sorted.every(({ box, side, toward }, index) => {
-    const length = sideLength(box, side);
-    const gap = toward - (sorted[index - 1]?.toward ?? Number.NEGATIVE_INFINITY);
-    return isLongSide(box, side) && Math.abs(toward) <= length / 2 - 2 * cornerMargin && gap > 2 * maxJogToStraighten;
-  });
+function canSlide({ box, side, isPointed }: Port): boolean {
+  return !isPointed && isLongSide(box, side);
+}
+
+/** Places a port opposite its other end, as nearly as the earlier ports and the space for the later ones allow. */
+function oppositeOffset({ box, side, toward, siblings }: Port, index: number): number {
+  const reach = sideLength(box, side) / 2 - 3 * cornerMargin;
+  const spacing = Math.min(maxPortSpacing, (2 * reach) / siblings.length);
+  const previous = siblings[index - 1];
+  const min = previous === undefined ? -reach : previous.at - sideCenter(box, side) + spacing;
+  return clamp(toward, min, reach - (siblings.length - 1 - index) * spacing);
 }
 
 /** Aligns two ports by moving one that has space on its side, preferably the first. */
@@ -214,15 +256,7 @@ function portOffset(
     : (index - (count - 1) / 2) * Math.min(maxPortSpacing, availableLength / count);
 }
 
-function portPosition({ box, side, at }: Port): Position {
-  switch (side) {
-    case "left":
-      return { x: box.x, y: at };
-    case "right":
-      return { x: box.x + box.width, y: at };
-    case "top":
-      return { x: at, y: box.y };
-    case "bottom":
-      return { x: at, y: box.y + box.height };
-  }
+function portPosition({ box, side, at }: Pick<Port, "box" | "side" | "at">): Position {
+  if (exitAxisOf(side) === "x") return { x: side === "left" ? box.x : box.x + box.width, y: at };
+  return { x: at, y: side === "top" ? box.y : box.y + box.height };
 }

@@ -1,8 +1,11 @@
-import { getOrCreate, maxBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, maxBy, unique } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Position } from "../document.ts";
+import type { LineStyle, Shape, Side } from "../style/style.ts";
 import { arrowSize, shortenEnd } from "./arrow-heads.ts";
-import type { Box } from "./box.ts";
-import { manhattanDistance, midpointOf, segmentsAlong, zeroPoint } from "./box.ts";
+import type { Box, LineSegment } from "./box.ts";
+import { centerOf, manhattanDistance, midpointOf, segmentsAlong, zeroPoint } from "./box.ts";
+import { directLine, outlinePoint } from "./direct-line.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import {
   assignSides,
@@ -10,45 +13,102 @@ import {
   type EdgeEnds,
   type EdgePorts,
   edgePorts,
+  exitAxisOf,
+  outward,
   type SidedEdge,
   type StrokeStyle,
   type Trunk,
 } from "./edge-ports.ts";
 import { findBranches, findTrunks, fromSharedEnd } from "./edge-trunks.ts";
 import type { DraftRoute } from "./movable-segments.ts";
-import { obstaclesOf } from "./obstacles.ts";
+import { groupsBetween, type Obstacles, obstaclesOf } from "./obstacles.ts";
 import { lanesOf, routeThroughLanes } from "./pinned-route.ts";
-import { routeBetween, trunkDistance } from "./route-search.ts";
+import { removeCollinearPoints, routeAround, routeBetween, trunkDistance } from "./route-search.ts";
 import { routeBypass, withBypasses } from "./side-bypass.ts";
 
 export type { Box } from "./box.ts";
 
-/** An orthogonal route between two boxes. Consecutive points differ in exactly one coordinate. */
 export interface EdgeRoute {
+  /** The corners of an elbow line, or samples of a curve, which `roundedPath` joins smoothly. */
   readonly points: readonly Position[];
   readonly style: StrokeStyle;
   /** The end at which the edge merges with others, if it does. */
   readonly sharedEnd: EdgeEnd | undefined;
   /** The part of `points` that no other edge shares. */
   readonly branch: readonly Position[];
-  /** Midpoint of the branch's longest segment, which has the most space for a label. */
+  /** Midpoint of the branch's longest segment, which has the most space for a label, or the middle of a curve. */
   readonly label: Position;
+  /** The straight line from which `bend` is measured. An elbow line has none. */
+  readonly chord?: LineSegment;
 }
 
 /**
- * Routes each edge between the facing sides of its boxes. Merges edges that share an end, sorts attachment points by
- * destination, picks the turn that crosses the fewest boxes, and spreads overlapping segments apart. Segments that the
- * user pinned don't move. The result is deterministic.
- * @param obstacleBoxes The boxes to route around: either all, or none for a quick preview whose lines can overlap.
+ * Routes each edge between its boxes. Elbow lines that share an end merge, take the turns that cross the fewest boxes
+ * and borders, and spread apart where they overlap. Whatever the user pinned doesn't move. The result is deterministic.
+ * @param groups The boxes of expanded containers and frames.
+ * @param isPreview Skips obstacle avoidance for speed, so lines can overlap.
  */
 export function routeEdges(
   boxes: ReadonlyMap<string, Box>,
   edges: readonly EdgeEnds[],
-  obstacleBoxes: readonly Box[] = [...boxes.values()],
+  groups: readonly Box[] = [],
+  isPreview = false,
 ): ReadonlyMap<string, EdgeRoute> {
-  const obstacles = obstaclesOf(obstacleBoxes);
-  const sided = withBypasses(assignSides(boxes, edges), obstacles);
-  const trunks = findTrunks(sided);
+  const obstacles = isPreview ? obstaclesOf([]) : obstaclesOf([...boxes.values()], groups);
+  const all = assignSides(boxes, edges);
+  const elbows = withBypasses(all.filter(isElbow), obstacles);
+  const trunks = findTrunks(elbows);
+  const drafts = draftElbows(elbows, trunks, obstacles);
+  if (!isPreview) separateLanes([...drafts.values()], obstacles);
+  for (const { edge, source, target, from, to } of elbows) {
+    const { points } = required(drafts.get(edge.id), "a route");
+    if (edge.shapes?.source) extendToOutline(points, 0, source, from, edge.shapes.source);
+    if (edge.shapes?.target) extendToOutline(points, points.length - 1, target, to, edge.shapes.target);
+  }
+  const branches = new Map(unique(trunks.values()).flatMap((trunk) => [...findBranches(trunk, drafts)]));
+  const bySource = groupBy(edges, ({ source }) => source);
+  const routeOf = (sided: SidedEdge): EdgeRoute => {
+    const { id, style = "solid" } = sided.edge;
+    const draft = drafts.get(id);
+    if (draft === undefined) {
+      const line = directLine(sided, laneOf(sided.edge, bySource));
+      return { ...line, style, sharedEnd: undefined, branch: line.points };
+    }
+    const branch = branches.get(id) ?? draft.points;
+    return { points: draft.points, style, sharedEnd: draft.trunk?.end, branch, label: longestSegmentMidpoint(branch) };
+  };
+  return new Map(all.map((sided) => [sided.edge.id, routeOf(sided)]));
+}
+
+/** Routes one line by itself, such as an arrow. An end that isn't attached is an empty box. */
+export function lineRoute(source: Box, target: Box, style: LineStyle, shapes?: EdgeEnds["shapes"]): EdgeRoute {
+  const edge = { ...style, id: "line", source: "source", target: "target", shapes };
+  return required(routeEdges(new Map(Object.entries({ source, target })), [edge]).get(edge.id), "a route");
+}
+
+function isElbow({ edge: { line = "elbow", source, target } }: SidedEdge): boolean {
+  return line === "elbow" || source === target;
+}
+
+/** Numbers the edges between two boxes outward from 0. Each direction keeps to its left. */
+function laneOf(edge: EdgeEnds, bySource: ReadonlyMap<string, readonly EdgeEnds[]>): number {
+  const between = (from: string, to: string): readonly EdgeEnds[] =>
+    bySource.get(from)?.filter(({ target }) => target === to) ?? [];
+  const twins = [...between(edge.source, edge.target), ...between(edge.target, edge.source)];
+  return twins.indexOf(edge) - (twins.length - 1) / 2;
+}
+
+function extendToOutline(points: Position[], index: number, box: Box, side: Side, shape: Shape): void {
+  const axis = exitAxisOf(side);
+  const inside = { ...required(points[index], "an end"), [axis]: centerOf(box)[axis] };
+  points[index] = outlinePoint(box, inside, outward[side], shape);
+}
+
+function draftElbows(
+  sided: readonly SidedEdge[],
+  trunks: ReadonlyMap<string, Trunk>,
+  obstacles: Obstacles,
+): ReadonlyMap<string, DraftRoute> {
   const ports = edgePorts(sided, trunks);
   const trunkDistances = new Map<Trunk, number>();
   const routeOnTrunk = (trunk: Trunk, { source, target, from, to }: SidedEdge, endpoints: EdgePorts) => {
@@ -63,35 +123,27 @@ export function routeEdges(
       trunk.end,
     );
   };
-  const drafts = new Map<string, DraftRoute & Pick<EdgeRoute, "style">>();
+  const routeFreely = (sidedEdge: SidedEdge, endpoints: EdgePorts, trunk?: Trunk): readonly Position[] => {
+    const { edge, source, target, from, to, isTurned } = sidedEdge;
+    const passesGroups = from === to && groupsBetween(obstacles, source, target).length > 0;
+    if (isTurned || passesGroups) return routeAround(sidedEdge, endpoints, obstacles);
+    if (edge.source === edge.target) return loopAround(source, endpoints.start, endpoints.end);
+    if (from === to) return routeBypass(sidedEdge, endpoints);
+    if (trunk !== undefined) return routeOnTrunk(trunk, sidedEdge, endpoints);
+    return routeBetween(endpoints.start, endpoints.end, from, obstacles, source, target);
+  };
+  const drafts = new Map<string, DraftRoute>();
   for (const sidedEdge of sided) {
-    const { edge, source, target, from, to } = sidedEdge;
-    const [endpoints, trunk] = [ports.get(edge.id), trunks.get(edge.id)];
-    if (endpoints === undefined) continue;
-    const isLoop = edge.source === edge.target;
-    const pinned = isLoop ? [] : lanesOf(edge.route ?? [], source);
-    const polyline = isLoop
-      ? loopAround(source, endpoints.start, endpoints.end)
-      : (routeThroughLanes(pinned, { ...endpoints, from, source, target }, obstacles) ??
-        (from === to ? routeBypass(sidedEdge, endpoints) : trunk && routeOnTrunk(trunk, sidedEdge, endpoints)) ??
-        routeBetween(endpoints.start, endpoints.end, from, obstacles, source, target));
-    drafts.set(edge.id, {
-      points: removeCollinearPoints(polyline),
-      source,
-      target,
-      pinned,
-      trunk,
-      style: edge.style ?? "solid",
-    });
+    const { edge, source, target } = sidedEdge;
+    const endpoints = required(ports.get(edge.id), "an edge's ports");
+    const trunk = trunks.get(edge.id);
+    const pinned = edge.source === edge.target ? [] : lanesOf(edge.route ?? [], source);
+    const polyline =
+      (edge.route && routeThroughLanes(pinned, { ...sidedEdge, ...endpoints }, obstacles)) ??
+      routeFreely(sidedEdge, endpoints, trunk);
+    drafts.set(edge.id, { points: removeCollinearPoints(polyline), source, target, pinned, trunk });
   }
-  if (obstacleBoxes.length > 0) separateLanes([...drafts.values()], obstacles);
-  const branches = new Map(unique(trunks.values()).flatMap((trunk) => [...findBranches(trunk, drafts)]));
-  const routes = new Map<string, EdgeRoute>();
-  for (const [id, { points, trunk, style }] of drafts) {
-    const branch = branches.get(id) ?? points;
-    routes.set(id, { points, style, sharedEnd: trunk?.end, branch, label: longestSegmentMidpoint(branch) });
-  }
-  return routes;
+  return drafts;
 }
 
 /** Loops around the top right corner, clear of the card's stack and tags. */
@@ -99,21 +151,6 @@ function loopAround(box: Box, start: Position, end: Position): readonly Position
   const out = box.x + box.width + 28;
   const above = box.y - 31;
   return [start, { x: out, y: start.y }, { x: out, y: above }, { x: end.x, y: above }, end];
-}
-
-/**
- * Removes collinear points. Each point is compared with the last one kept, so a corner that is listed twice is still
- * kept once.
- */
-function removeCollinearPoints(points: readonly Position[]): Position[] {
-  const result: Position[] = [];
-  for (const [index, point] of points.entries()) {
-    const before = result.at(-1);
-    const after = points[index + 1];
-    const isAlong = (axis: "x" | "y") => before?.[axis] === point[axis] && point[axis] === after?.[axis];
-    if (!isAlong("x") && !isAlong("y")) result.push(point);
-  }
-  return result;
 }
 
 function longestSegmentMidpoint(points: readonly Position[]): Position {

@@ -1,7 +1,7 @@
 import { appendTo, descending, groupBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import { manhattanDistance } from "./box.ts";
-import { type EdgeEnd, isLongSide, offsetOf, type SidedEdge, type Trunk } from "./edge-ports.ts";
+import { type EdgeEnd, type EdgeEnds, isLongSide, offsetOf, type SidedEdge, type Trunk } from "./edge-ports.ts";
 
 /**
  * Maps edges to their trunks. Edges of one style that all leave, or all enter, one side of a box can merge.
@@ -11,7 +11,8 @@ import { type EdgeEnd, isLongSide, offsetOf, type SidedEdge, type Trunk } from "
  */
 export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Trunk> {
   const mergeable = edges.filter(
-    ({ edge }) => edge.style !== undefined && edge.source !== edge.target && (edge.route ?? []).length === 0,
+    ({ edge, isTurned }) =>
+      !isTurned && edge.style !== undefined && edge.source !== edge.target && (edge.route ?? []).length === 0,
   );
   const straightEdges = new Map<string, SidedEdge>();
   for (const sided of edges.filter((one) => offsetOf(one) === 0))
@@ -22,8 +23,9 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
       const sideKey = `${sided.edge[end]} ${sided[side]}`;
       const straight = straightEdges.get(sideKey)?.edge ?? sided.edge;
       // A straight edge that can't join gets a trunk on either side, so that none crosses it.
-      const isSplit = straight.style !== sided.edge.style || straight[end] !== sided.edge[end];
-      return `${sideKey} ${sided.edge.style} ${sided.from === sided.to} ${isSplit && offsetOf(sided) > 0}`;
+      const style = styleKeyOf(sided.edge);
+      const isSplit = styleKeyOf(straight) !== style || straight[end] !== sided.edge[end];
+      return `${sideKey} ${style} ${sided.from === sided.to} ${isSplit && offsetOf(sided) > 0}`;
     };
     const groups = groupBy(
       mergeable.filter((sided) => !isLongSide(sided[end], sided[side])),
@@ -42,6 +44,10 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
     if (trunk.members.length > 1) for (const { edge } of trunk.members) trunks.set(edge.id, trunk);
   }
   return trunks;
+}
+
+function styleKeyOf({ style, color, dash, weight = "thin", heads = "end" }: EdgeEnds): string {
+  return `${style} ${color} ${dash ?? style} ${weight} ${heads}`;
 }
 
 /** Orders a route's points from its shared end. */

@@ -1,7 +1,7 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import type { Axis } from "./box-sides.ts";
+import type { Axis, BoxSides } from "./box-sides.ts";
 import { cornerMargin, type Trunk } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
 import type { Lane } from "./pinned-route.ts";
@@ -46,60 +46,80 @@ export interface MovableSegment {
 
 /**
  * Returns the segments that can shift along an axis, each with its allowed range of at most `maxShift` in either
- * direction.
+ * direction, before `confine`.
  * @param withEnds Includes first and last segments, which slide along the side of their box.
  */
 export function findMovableSegments(
   routes: readonly DraftRoute[],
   axis: Axis,
-  { sides }: Obstacles,
   maxShift: number,
   withEnds = false,
 ): readonly MovableSegment[] {
   const along: Axis = axis === "x" ? "y" : "x";
   const segments: MovableSegment[] = [];
-  const shared = new Map<string, MovableSegment>();
+  const shared = new Map<string | number, MovableSegment>();
+  const isAcross = (from: Position, to: Position): boolean =>
+    axis === "x" ? from.x === to.x && from.y !== to.y : from.y === to.y && from.x !== to.x;
   const skipped = withEnds ? 0 : 1;
   for (const route of routes) {
     const { points, trunk, pinned } = route;
     for (let point = skipped; point + 1 + skipped < points.length; point++) {
       const from = points[point];
       const to = points[point + 1];
-      if (from === undefined || to === undefined || from[axis] !== to[axis] || from[along] === to[along]) continue;
+      if (from === undefined || to === undefined || !isAcross(from, to)) continue;
       const at = from[axis];
+      const start = from[along];
+      const end = to[along];
       const key = trunk && trunkKey(trunk, points, point);
       let segment = key === undefined ? undefined : shared.get(key);
       if (segment === undefined) {
         const isPinned = pinned.some((lane) => lane.axis === axis && lane.at === at);
         const [min, max] = [at - maxShift, at + maxShift];
-        segment = { members: [], at, low: from[along], high: from[along], min, max, isPinned, arms: [] };
+        segment = { members: [], at, low: start, high: start, min, max, isPinned, arms: [] };
         segments.push(segment);
         if (key !== undefined) shared.set(key, segment);
       }
       segment.members.push({ route, point });
-      segment.low = Math.min(segment.low, from[along], to[along]);
-      segment.high = Math.max(segment.high, from[along], to[along]);
-      const before = points[point - 1];
+      segment.low = Math.min(segment.low, start, end);
+      segment.high = Math.max(segment.high, start, end);
+      // Reading index -1 would slow down the whole loop.
+      const before = point > 0 ? points[point - 1] : undefined;
       const after = points[point + 2];
       if (before === undefined) limitToSide(segment, route.source, axis);
-      else addArm(segment, from[along], before[axis], point === 1 ? minLengths.first : minLengths.middle);
+      else addArm(segment, start, before[axis], point === 1 ? minLengths.first : minLengths.middle);
       if (after === undefined) limitToSide(segment, route.target, axis);
-      else addArm(segment, to[along], after[axis], point + 3 === points.length ? minLengths.last : minLengths.middle);
+      else addArm(segment, end, after[axis], point + 3 === points.length ? minLengths.last : minLengths.middle);
     }
-  }
-  for (const segment of segments) {
-    const { at, low, high, min, max } = segment;
-    const within = { low: min - margin, high: max + margin };
-    const free = sides[axis].freeSpanAround(at, within, { low: low - margin, high: high + margin }, margin);
-    segment.min = Math.max(min, free.low);
-    segment.max = Math.min(max, free.high);
   }
   return segments;
 }
 
+/** Narrows a segment's range to the space between boxes and borders. It's slow, so call it only before a move. */
+export function confine(
+  segment: MovableSegment,
+  axis: Axis,
+  { sides, borders }: Obstacles,
+  borderGap = laneWidth,
+): void {
+  keepClear(segment, sides[axis], margin);
+  if (borders && borderGap > 0) keepClear(segment, borders.sides[axis], borderGap);
+}
+
+function keepClear(segment: MovableSegment, sides: BoxSides, gap: number): void {
+  const { at, low, high, min, max } = segment;
+  const free = sides.freeSpanAround(
+    at,
+    { low: min - gap, high: max + gap },
+    { low: low - margin, high: high + margin },
+    gap,
+  );
+  segment.min = Math.max(min, free.low);
+  segment.max = Math.min(max, free.high);
+}
+
 /** Members of a trunk share a segment only if they reach it together, so a trunk is always a tree. */
-function trunkKey({ id, end }: Trunk, points: readonly Position[], point: number): string {
-  let key = String(id);
+function trunkKey({ id, end }: Trunk, points: readonly Position[], point: number): string | number {
+  let key: string | number = id;
   const step = end === "source" ? -1 : 1;
   for (let index = end === "source" ? point : point + 1; index > 0 && index < points.length - 1; index += step)
     key += ` ${points[index]?.x} ${points[index]?.y}`;

@@ -5,7 +5,7 @@ import type { Box } from "./box.ts";
 import { centerOf, expandBox, routeLength, segmentsAlong } from "./box.ts";
 import { areaAround, intersectsArea } from "./box-index.ts";
 import type { Axis } from "./box-sides.ts";
-import type { Side } from "./edge-ports.ts";
+import { type EdgePorts, exitAxisOf, outward, type SidedEdge } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
 
 /** Distance between a box's side and an automatically placed segment. */
@@ -21,13 +21,7 @@ export interface Lane {
   readonly at: number;
 }
 
-interface PinnedEnds {
-  readonly start: Position;
-  readonly end: Position;
-  readonly from: Side;
-  readonly source: Box;
-  readonly target: Box;
-}
+type PinnedEnds = SidedEdge & EdgePorts;
 
 /** Converts pinned segments from offsets from the source's center to absolute coordinates. */
 export function lanesOf(pins: readonly PinnedSegment[], source: Box): readonly Lane[] {
@@ -45,8 +39,8 @@ export function routeThroughLanes(
   obstacles: Obstacles,
 ): readonly Position[] | null {
   if (pinned.length === 0) return null;
-  const exitAxis: Axis = ends.from === "left" || ends.from === "right" ? "x" : "y";
-  const lanes = withPlaceholders(pinned, exitAxis);
+  const exitAxis = exitAxisOf(ends.from);
+  const lanes = withPlaceholders(pinned, exitAxis, exitAxisOf(ends.to));
   const chosen = chooseLanes(lanes, exitAxis, ends, obstacles);
   const points = pointsOf(chosen, exitAxis, ends);
   if (countCrossings(points, ends, obstacles) === 0) return points;
@@ -59,16 +53,16 @@ export function routeThroughLanes(
 }
 
 /**
- * Inserts null for each segment to place automatically, so that the segments alternate between axes. The first and last
- * use `exitAxis`.
+ * Inserts null for each segment to place automatically, so that the segments alternate between axes. The first uses
+ * `exitAxis`, and the last uses `entryAxis`.
  */
-function withPlaceholders(pinned: readonly Lane[], exitAxis: Axis): readonly (Lane | null)[] {
+function withPlaceholders(pinned: readonly Lane[], exitAxis: Axis, entryAxis: Axis): readonly (Lane | null)[] {
   const lanes: (Lane | null)[] = [];
   for (const lane of pinned) {
     if (lane.axis !== axisAt(lanes.length, exitAxis)) lanes.push(null);
     lanes.push(lane);
   }
-  if (lanes.length % 2 === 0) lanes.push(null);
+  if (axisAt(lanes.length, exitAxis) === entryAxis) lanes.push(null);
   return lanes;
 }
 
@@ -86,16 +80,15 @@ function chooseLanes(
   ends: PinnedEnds,
   obstacles: Obstacles,
 ): readonly number[] {
-  const { start, end, from } = ends;
-  const direction = from === "right" || from === "bottom" ? 1 : -1;
+  const { start, end, from, to } = ends;
   const choicesAt = (index: number): readonly number[] => {
     const axis = axisAt(index, exitAxis);
     // An unpinned segment lies between perpendicular pinned segments or the edge's endpoints.
     const low = lanes[index - 2]?.at ?? start[axis];
     const high = lanes[index + 2]?.at ?? end[axis];
-    if (axis !== exitAxis) return [(low + high) / 2, low, high];
+    if (axis !== exitAxis && axis !== exitAxisOf(to)) return [(low + high) / 2, low, high];
     // Prefer turns near the edge's endpoints, so that the pinned segment between them has a nonzero length.
-    const stubs = [start[axis] + direction * stub, end[axis] - direction * stub];
+    const stubs = [start[axis] + outward[from][axis] * stub, end[axis] + outward[to][axis] * stub];
     return [...(index === 0 ? stubs : stubs.toReversed()), (low + high) / 2];
   };
   const chosen = lanes.map((lane, index) => lane?.at ?? choicesAt(index)[0] ?? 0);
@@ -118,7 +111,8 @@ function pointsOf(lanes: readonly number[], exitAxis: Axis, { start, end }: Pinn
     points.push(at);
   }
   // The last segment is perpendicular to the direction in which the edge enters its target, so add one more turn.
-  points.push({ ...at, [otherAxis(exitAxis)]: end[otherAxis(exitAxis)] }, end);
+  const lastAxis = axisAt(lanes.length, exitAxis);
+  points.push({ ...at, [lastAxis]: end[lastAxis] }, end);
   return points;
 }
 

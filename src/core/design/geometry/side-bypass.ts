@@ -35,7 +35,7 @@ export function withBypasses(edges: readonly SidedEdge[], { count }: Obstacles):
   return edges.map((sided) => {
     const { edge, source, target, from } = sided;
     const isColumn = source.width === target.width && Math.abs(source.x - target.x) <= maxIndent;
-    if (from === "left" || from === "right" || !isColumn) return sided;
+    if (from === "left" || from === "right" || !isColumn || edge.sourceSide || edge.targetSide) return sided;
     const [upper, lower] = from === "bottom" ? [source, target] : [target, source];
     const isBlocked = (x: number, top: number, bottom: number): boolean =>
       count.within({ left: x - margin, right: x + margin, top, bottom }) > 0;

@@ -1,13 +1,19 @@
-import { firstInteger } from "#src/core/util/numbers.ts";
-
-/** Counts the elements of a sorted array that are less than `value`. */
-export function countBefore(sorted: Float64Array, value: number): number {
-  return firstInteger(0, sorted.length, (index) => (sorted[index] ?? 0) >= value);
+/** Counts the elements of a sorted array that are less than `value`. Routing calls it too often for `firstInteger`. */
+export function countBefore(sorted: Float64Array, value: number, orEqual = false): number {
+  let low = 0;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const element = sorted[middle] ?? 0;
+    if (element < value || (orEqual && element === value)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /** Counts the elements of a sorted array that are less than or equal to `value`. */
 export function countUpTo(sorted: Float64Array, value: number): number {
-  return firstInteger(0, sorted.length, (index) => (sorted[index] ?? 0) > value);
+  return countBefore(sorted, value, true);
 }
 
 /**

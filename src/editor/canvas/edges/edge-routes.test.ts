@@ -86,3 +86,14 @@ describe("sameGeometry", () => {
     expect(sameGeometry(design, { ...design, edges })).toBe(false);
   });
 });
+
+it.each([{ y: 30 }, { height: 20 }])("routes a drag or resize among groups as it does the drop: %o", (change) => {
+  const card = (index: number) => ({ x: index * 600, y: 0, width: 194, height: 76 });
+  const before = new Map(Array.from({ length: 80 }, (_, index) => [`n${index}`, card(index)]));
+  const edges = [...before.keys()].map((source, index) => ({ id: source, source, target: `n${index + 1}` }));
+  const groups = [{ x: 900, y: -20, width: 200, height: 120 }];
+  const after = new Map(before).set("n1", { ...card(1), ...change });
+  const moved = routeMoved(edges, after, before, routeAll(edges, before, new Map(), groups), false, groups);
+  expect(moved).toEqual(routeAll(edges, after, new Map(), groups));
+  expect(moved).not.toEqual(routeAll(edges, after, new Map()));
+});

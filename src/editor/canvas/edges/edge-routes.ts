@@ -1,8 +1,10 @@
-import type { Design, Position } from "#src/core/design/document.ts";
+import { kindDirectory } from "#library/catalog.ts";
+import type { Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
 import { expandBox, offsetBetween, overlaps, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 export type Routes = ReadonlyMap<string, EdgeRoute>;
@@ -12,9 +14,25 @@ export type Routes = ReadonlyMap<string, EdgeRoute>;
  */
 const maxEdgesForFullRouting = 60;
 
-/** Routes all edges around nodes, but not around containers. Unchanged routes keep their object identity. */
-export function routeAll(edges: Iterable<EdgeEnds>, nodeBoxes: ReadonlyMap<string, Box>, before: Routes): Routes {
-  const routes = routeEdges(nodeBoxes, [...edges]);
+const containerIds = new WeakMap<Design["nodes"], readonly string[]>();
+
+/** Returns the boxes of the expanded containers and the frames. */
+export function groupBoxesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, Box>): readonly Box[] {
+  const ids = getOrCreate(containerIds, nodes, () =>
+    idsOf([...nodes.values()].filter(({ kind, collapsed }) => kindDirectory.isContainer(kind) && !collapsed)),
+  );
+  const frames = [...annotations.values()].filter(({ type }) => type === "frame");
+  return [...ids, ...idsOf(frames)].flatMap((id) => boxes.get(id) ?? []);
+}
+
+/** Routes all edges. Unchanged routes keep their object identity. */
+export function routeAll(
+  edges: Iterable<EdgeEnds>,
+  nodeBoxes: ReadonlyMap<string, Box>,
+  before: Routes,
+  groups: readonly Box[] = [],
+): Routes {
+  const routes = routeEdges(nodeBoxes, [...edges], groups);
   return new Map([...routes].map(([id, route]) => [id, reuseIfEqual(before.get(id), route)]));
 }
 
@@ -31,8 +49,9 @@ export function routeMoved(
   before: ReadonlyMap<string, Box>,
   routes: Routes,
   isZoomedOut = false,
+  groups: readonly Box[] = [],
 ): Routes {
-  if (edges.length <= maxEdgesForFullRouting) return routeAll(edges, nodeBoxes, routes);
+  if (edges.length <= maxEdgesForFullRouting) return routeAll(edges, nodeBoxes, routes, groups);
   const moved = new Map<string, EdgeRoute>();
   const touching = new Set<string>();
   const ends = new Set<string>();
@@ -40,7 +59,7 @@ export function routeMoved(
     const [start, end] = [movement(edge.source, nodeBoxes, before), movement(edge.target, nodeBoxes, before)];
     if (start === zeroPoint && end === zeroPoint) continue;
     const route = routes.get(edge.id);
-    if (route !== undefined && isNear(start, end)) {
+    if (route !== undefined && start && end && isNear(start, end)) {
       moved.set(edge.id, translateRoute(route, start));
       continue;
     }
@@ -50,9 +69,14 @@ export function routeMoved(
   if (touching.size > 0) {
     // Edges on the same side of a node are routed together, because their attachment points depend on each other.
     const sharing = edges.filter((edge) => ends.has(edge.source) || ends.has(edge.target));
-    const routed = isZoomedOut
-      ? routeEdges(nodeBoxes, sharing, [])
-      : routeEdges(findNearbyObstacles(nodeBoxes, sharing), sharing);
+    const nearby = isZoomedOut ? nodeBoxes : findNearbyObstacles(nodeBoxes, sharing);
+    const area = surroundingsOf(nodeBoxes, sharing);
+    const routed = routeEdges(
+      nearby,
+      sharing,
+      groups.filter((group) => overlaps(group, area)),
+      isZoomedOut,
+    );
     for (const { id } of sharing) {
       const route = routed.get(id);
       if (route !== undefined && (moved.has(id) || touching.has(id)))
@@ -62,10 +86,11 @@ export function routeMoved(
   return moved.size === 0 ? routes : new Map([...routes, ...moved]);
 }
 
-function movement(id: string, current: ReadonlyMap<string, Box>, before: ReadonlyMap<string, Box>): Position {
+/** Returns null if the box was resized. */
+function movement(id: string, current: ReadonlyMap<string, Box>, before: ReadonlyMap<string, Box>): Position | null {
   const [to, from] = [current.get(id), before.get(id)];
   if (to === from || to === undefined || from === undefined) return zeroPoint;
-  return offsetBetween(from, to);
+  return from.width === to.width && from.height === to.height ? offsetBetween(from, to) : null;
 }
 
 /** Compares positions with a tolerance for floating-point error. */
@@ -87,7 +112,14 @@ export function findRouteTranslation(before: EdgeRoute | undefined, after: EdgeR
 
 function translateRoute(route: EdgeRoute, offset: Position): EdgeRoute {
   const move = (point: Position) => translate(point, offset);
-  return { ...route, points: route.points.map(move), branch: route.branch.map(move), label: move(route.label) };
+  const { chord } = route;
+  return {
+    ...route,
+    ...(chord && { chord: [move(chord[0]), move(chord[1])] }),
+    points: route.points.map(move),
+    branch: route.branch.map(move),
+    label: move(route.label),
+  };
 }
 
 /**
@@ -101,13 +133,18 @@ export function findNearbyObstacles(
   nodeBoxes: ReadonlyMap<string, Box>,
   edges: readonly EdgeEnds[],
 ): ReadonlyMap<string, Box> {
-  const ends = edges.flatMap(({ source, target }) => [nodeBoxes.get(source) ?? [], nodeBoxes.get(target) ?? []].flat());
-  const nearby = expandBox(boundingBoxOf(ends), obstacleMargin);
-  return new Map([...nodeBoxes].filter(([, box]) => overlaps(box, nearby)));
+  const area = surroundingsOf(nodeBoxes, edges);
+  return new Map([...nodeBoxes].filter(([, box]) => overlaps(box, area)));
+}
+
+function surroundingsOf(nodeBoxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): Box {
+  const ends = edges.flatMap(({ source, target }) => [source, target]).flatMap((id) => nodeBoxes.get(id) ?? []);
+  return expandBox(boundingBoxOf(ends), obstacleMargin);
 }
 
 function reuseIfEqual(before: EdgeRoute | undefined, after: EdgeRoute): EdgeRoute {
-  if (before?.style !== after.style || before.sharedEnd !== after.sharedEnd) return after;
+  if (before?.style !== after.style || before.sharedEnd !== after.sharedEnd || !sameJson(before.chord, after.chord))
+    return after;
   return isSameLine(before.points, after.points) && isSameLine(before.branch, after.branch) ? before : after;
 }
 
@@ -122,20 +159,35 @@ export function hasSameStyles(edges: readonly EdgeEnds[], routes: Routes): boole
   return edges.every(({ id, style }) => (routes.get(id)?.style ?? style) === style);
 }
 
-/** Returns true if both designs have the same positions, parents, sizes, edge endpoints, and pinned segments. */
+const nodeFields: readonly (keyof DesignNode)[] = ["parent", "kind", "collapsed", "position", "size", "shape"];
+const edgeFields: readonly (keyof DesignEdge)[] = [
+  "source",
+  "target",
+  "route",
+  "sourceSide",
+  "targetSide",
+  "line",
+  "bend",
+  "color",
+  "dash",
+  "weight",
+  "heads",
+];
+
+/** Returns true if the nodes and edges of both designs agree in every field that routes depend on. */
 export function sameGeometry(before: Design, after: Design): boolean {
-  if (before.nodes === after.nodes && before.edges === after.edges) return true;
-  if (before.nodes.size !== after.nodes.size || before.edges.size !== after.edges.size) return false;
-  for (const [id, node] of after.nodes) {
-    const other = before.nodes.get(id);
-    if (other === node) continue;
-    if (other?.parent !== node.parent || other?.kind !== node.kind || other.collapsed !== node.collapsed) return false;
-    if (!sameJson(other.position, node.position) || !sameJson(other.size, node.size)) return false;
+  return sameFields(before.nodes, after.nodes, nodeFields) && sameFields(before.edges, after.edges, edgeFields);
+}
+
+function sameFields<Item>(
+  before: ReadonlyMap<string, Item>,
+  after: ReadonlyMap<string, Item>,
+  fields: readonly (keyof Item)[],
+): boolean {
+  if (before === after) return true;
+  for (const [id, item] of after) {
+    const other = before.get(id);
+    if (other !== item && !fields.every((field) => sameJson(other?.[field], item[field]))) return false;
   }
-  for (const [id, edge] of after.edges) {
-    const other = before.edges.get(id);
-    if (other === edge) continue;
-    if (other?.source !== edge.source || other?.target !== edge.target || other?.route !== edge.route) return false;
-  }
-  return true;
+  return before.size === after.size;
 }
