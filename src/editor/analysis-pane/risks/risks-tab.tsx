@@ -27,7 +27,9 @@ import { OpenRisks } from "./open-risks.tsx";
 import styles from "./risks-tab.module.css";
 
 export function RisksTab() {
-  const needsTraffic = useSession(({ design }) => design.journeys.size === 0);
+  const needsTraffic = useSession(({ design }) =>
+    [...design.journeys.values()].every(({ ratePerSecond }) => ratePerSecond === 0),
+  );
   if (needsTraffic) {
     return (
       <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>

@@ -1,4 +1,5 @@
-import { ChevronDown, Route, X } from "lucide-react";
+import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
+import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
@@ -10,8 +11,9 @@ import { type JourneyHighlight, routingOf } from "#src/editor/shared/journeys/jo
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import styles from "../canvas-bars.module.css";
@@ -53,6 +55,7 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
         </p>
       )}
       {isSequenceOpen ? null : <ToggleButton />}
+      {isSequenceOpen ? null : <NumberStepsButton journeyId={journeyId} />}
       {isSequenceOpen ? null : <FocusButton />}
       <Tooltip content="Deselect journey" shortcut={isSequenceOpen ? undefined : "Escape"}>
         <button
@@ -74,7 +77,9 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
   const sequence = useSession((state) => findById(routingOf(state)?.journeys, journeyId)?.flow?.sequence);
   // A component has one badge, but each call to it is a step.
   const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;
-  const count = formatQuantity(lastNumber, "step");
+  // Numbered steps skip forwarding and include async calls, so their count can differ.
+  const isNumbered = useSession(({ design }) => numberedJourneyOf(design) !== undefined);
+  const count = formatQuantity(lastNumber, isNumbered ? "call" : "step");
   if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
   if (areMetricsHidden) return count;
   if (meanMs === null) {
@@ -105,6 +110,20 @@ function JourneyMenu({ selectedId }: { readonly selectedId: string }) {
     { id: "settings", label: "Journey settings", onSelect: () => showSettings(session, "journeys", selectedId) },
   ];
   return <MenuEntries entries={entries} />;
+}
+
+function NumberStepsButton({ journeyId }: { readonly journeyId: string }) {
+  const action = useAction("number-steps")?.action;
+  const isOn = useSession(({ design }) => numberedJourneyOf(design)?.id === journeyId);
+  return useIsReadOnly() ? null : (
+    <IconButton
+      label="Number steps"
+      size="small"
+      icon={<ListOrdered size={15} />}
+      aria-pressed={isOn}
+      onClick={action?.run}
+    />
+  );
 }
 
 function FocusButton() {

@@ -1,7 +1,9 @@
 import { useShallow } from "zustand/react/shallow";
+import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { describeStep, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas } from "../canvas-context.ts";
 import styles from "./step-badge.module.css";
 
@@ -29,6 +31,9 @@ export function StepBadge({ id }: { readonly id: string }) {
 
 export function Badge({ label, description, isHidden }: BadgeText) {
   const size = useCanvas((state) => state.size);
+  // The connections already have numbers, which can differ.
+  const isNumbered = useSession(({ design }) => numberedJourneyOf(design) !== undefined);
+  if (isNumbered) return null;
   return (
     <span
       className={styles["badge"]}

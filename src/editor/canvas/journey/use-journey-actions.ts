@@ -11,10 +11,11 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { getSelectedEdge } from "../canvas-context.ts";
+import { stepActions } from "./step-actions.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
 export function useJourneyActions(session: Session): void {
-  useRegisteredActions(useMemo(() => journeyActions(session), [session]));
+  useRegisteredActions(useMemo(() => [...journeyActions(session), ...stepActions(session)], [session]));
 }
 
 function journeyActions(session: Session): readonly Action[] {

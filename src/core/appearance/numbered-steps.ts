@@ -1,0 +1,94 @@
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import { allSteps, type Step, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
+import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
+import { addTo, appendTo, getOrCreate, groupBy, mapValues, unique } from "#src/core/util/collections.ts";
+
+export interface NumberedStep {
+  readonly number: number;
+  /** Equivalent connections, such as those to a service in two zones, share a step. */
+  readonly edges: readonly string[];
+  readonly text: string;
+}
+
+const noNumbers: ReadonlyMap<string, string> = new Map();
+const stepsBySequence = new WeakMap<JourneySequence, readonly NumberedStep[]>();
+const numbersBySteps = new WeakMap<readonly NumberedStep[], ReadonlyMap<string, string>>();
+
+export function numberedJourneyOf({ journeys }: Design): Journey | undefined {
+  return [...journeys.values()].find(({ numbered }) => numbered);
+}
+
+/** Numbers a journey's calls in the order of the sequence view. It needs no analysis, and moves don't recompute it. */
+export function numberedSteps(design: Design, catalog: Catalog, journeyId: string): readonly NumberedStep[] {
+  // The earlier version can have an error that an edit has since fixed.
+  const sequence =
+    traceSequence(routingDesignOf(design), catalog, journeyId) ?? traceSequence(design, catalog, journeyId);
+  return sequence === null ? [] : getOrCreate(stepsBySequence, sequence, () => listSteps(design, catalog, sequence));
+}
+
+/** Returns the text of each connection's step marker, such as "2", or "2, 5" if the journey calls it twice. */
+export function edgeStepNumbers(design: Design, catalog: Catalog): ReadonlyMap<string, string> {
+  const journey = numberedJourneyOf(design);
+  if (journey === undefined) return noNumbers;
+  const steps = numberedSteps(design, catalog, journey.id);
+  return getOrCreate(numbersBySteps, steps, () => {
+    const numbers = new Map<string, number[]>();
+    for (const { number, edges } of steps) for (const id of edges) appendTo(numbers, id, number);
+    return mapValues(numbers, (all) => all.join(", "));
+  });
+}
+
+function listSteps(design: Design, catalog: Catalog, sequence: JourneySequence): readonly NumberedStep[] {
+  const { before, after } = sequenceSteps(sequence);
+  const steps = allSteps([...before, ...after]);
+  const journey = design.journeys.get(sequence.journey) ?? {};
+  const labelOf = ({ caller, callIndex, edge }: SequenceCall): string | undefined =>
+    listedCalls(journey, caller)?.[callIndex ?? -1]?.label ?? design.edges.get(edge)?.name;
+  const onlyCalls = new Set(steps.flatMap(({ items }) => (items.length === 1 ? items : [])));
+  const isForwarded = (step: Step): boolean =>
+    onlyCalls.has(step) && kindOfNode(design, catalog, step.call.caller)?.role === "router";
+  const keys = new Map(mirrorKeys(design, sequence.items, ""));
+  const numbered: NumberedStep[] = [];
+  for (const mirrored of groupBy(steps, ({ call }) => keys.get(call)).values()) {
+    // A database's calls to its own replicas have no connection.
+    const calls = mirrored
+      .flatMap(({ copies }) => copies)
+      .filter(({ edge, caller }) => design.edges.get(edge)?.source === caller);
+    const edges = unique(calls.map(({ edge }) => edge));
+    const label = calls.map(labelOf).find(Boolean);
+    const onlyForwards = mirrored.every(isForwarded) && edges.length === 1 && !label;
+    if (edges.length === 0 || onlyForwards) continue;
+    const namesOf = (end: "caller" | "target"): string =>
+      unique(calls.map((call) => nodeName(design, call[end]))).join(" / ");
+    const ends = `${namesOf("caller")} → ${namesOf("target")}`;
+    numbered.push({ number: numbered.length + 1, edges, text: label ? `${ends}: ${label}` : ends });
+  }
+  return numbered;
+}
+
+/**
+ * Gives the same key to the matching calls of a component's copies. The sequence view merges copies only if all of their
+ * calls match, but a diagram often draws a call, such as monitoring, in only one zone.
+ */
+function mirrorKeys(
+  design: Design,
+  items: readonly SequenceItem[],
+  path: string,
+): readonly (readonly [SequenceCall, string])[] {
+  const counts = new Map<string, number>();
+  return items.flatMap((item) => {
+    const type = item.type === "call" ? `${design.nodes.get(item.target)?.kind} ${item.operation}` : item.type;
+    addTo(counts, type, 1);
+    const key = `${path}/${type} ${counts.get(type)}`;
+    if (item.type === "call") return [[item, key] as const, ...mirrorKeys(design, item.items, key)];
+    return item.branches.flatMap((branch, index) =>
+      mirrorKeys(design, branch.items, item.areCopies ? key : `${key} ${index}`),
+    );
+  });
+}
