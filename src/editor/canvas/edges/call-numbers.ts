@@ -1,11 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { callOrderOf } from "#src/core/design/commands/parallel-calls.ts";
+import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
+import { groupByOrder } from "#src/core/compile/resolve/call-group.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";
 export const sequentialCallLabel = "Run call sequentially";
@@ -24,16 +25,19 @@ export function numberCalls(design: Design, source: string): readonly NumberedCa
   const role = kindOfNode(design, catalog, source)?.role;
   const calls = callsFrom(design, source);
   if (calls.length < 2 || role === "router" || role === "broker") return [];
-  if (isCallerListed(design, source)) {
-    const numbers = sharedCallNumbers(design, source);
-    return calls
-      .filter(({ id }) => numbers.size > 1 && numbers.has(id))
-      .map(({ id, target }) => ({ id, number: numbers.get(id) ?? 0, target: nodeName(design, target) }));
-  }
-  const orders = unique(calls.map((edge) => callOrderOf(design, edge))).sort((first, second) => first - second);
-  return calls.map((edge) => ({
-    id: edge.id,
-    number: orders.indexOf(callOrderOf(design, edge)) + 1,
-    target: nodeName(design, edge.target),
-  }));
+  const isListed = isCallerListed(design, source);
+  const numbers = isListed ? sharedCallNumbers(design, source) : unlistedCallNumbers(design, source);
+  return calls.flatMap(({ id, target }) => {
+    const number = numbers.get(id);
+    return number === undefined || numbers.size < 2 ? [] : { id, number, target: nodeName(design, target) };
+  });
+}
+
+/** Uses the compiler's order, in which a cache lookup comes before the call that depends on it. */
+function unlistedCallNumbers(design: Design, source: string): ReadonlyMap<string, number> {
+  const resolution = resolveWithoutRoutes(routingDesignOf(design), catalog) ?? resolveWithoutRoutes(design, catalog);
+  const outgoing = resolution?.resolved.edges.filter(({ edge }) => edge.source === source) ?? [];
+  return new Map(
+    groupByOrder(outgoing, outgoing).flatMap(({ edges }, index) => edges.map(({ edge }) => [edge.id, index + 1])),
+  );
 }

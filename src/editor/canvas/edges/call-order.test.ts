@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { numberCalls } from "./call-numbers.ts";
 
 function designOf(kind: string, edges: readonly Partial<DesignEdge>[]): Design {
@@ -24,4 +25,10 @@ test("numberCalls numbers calls in order, gives parallel calls the same number, 
 test("numberCalls returns no numbers for a single call or for a load balancer's calls", () => {
   expect(numbersOf(designOf("service", [{}]))).toEqual([]);
   expect(numbersOf(designOf("load-balancer", [{}, {}]))).toEqual([]);
+});
+
+test("numberCalls puts a cache lookup before the call on a miss, even if the cache was connected later", () => {
+  const design = sketchFrom("client 1k/s -> service -> database\nservice -> cache");
+  const calls = numberCalls(design, "service").map(({ number, target }) => `${number} ${target.toLowerCase()}`);
+  expect(calls).toEqual(["2 database", "1 cache"]);
 });

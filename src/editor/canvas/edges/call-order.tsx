@@ -1,9 +1,11 @@
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
+import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { distanceBetween, routeLength } from "#src/core/design/geometry/box.ts";
+import { boxAround, overlapsCentered } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
+import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
+import { lengthOf, moveAlong, tangentAt } from "#src/core/design/geometry/polyline.ts";
 import { setEdgeParallel } from "#src/core/editing/journeys/call-order.ts";
-import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -26,7 +28,7 @@ export function CallOrder() {
   );
   const design = useSession((state) => (source === null ? null : state.design));
   const numbers = useMemo(
-    () => (source === null || design === null ? [] : numberCalls(design, source)),
+    () => (source === null || design === null || numberedJourneyOf(design) ? [] : numberCalls(design, source)),
     [source, design],
   );
   // A highlighted journey has its own step numbers.
@@ -37,22 +39,22 @@ export function CallOrder() {
 function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] }) {
   const session = useSessionCommands();
   const routes = useCanvas((state) => state.routes);
+  const labels = useCanvas((state) => state.labels);
   const isFar = useCanvas((state) => state.detail !== "full");
   const isReadOnly = useIsReadOnly();
   const unitsPerPixel = useUnitsPerPixel();
   if (isFar) return null;
   const isParallel = (number: number) => numbers.filter((other) => other.number === number).length > 1;
   const positions = new Map<string, Position>();
-  const lengthOf = ({ id }: NumberedCall) => routeLength(routes.get(id)?.branch ?? []);
+  const size = { width: numberSize * unitsPerPixel, height: numberSize * unitsPerPixel };
+  const taken = [...labels.values()].flatMap(labelBoxes);
   // Short branches choose first, because a number on a long one can slide further along it.
-  for (const { id } of numbers.toSorted(ascending(lengthOf))) {
-    const choices = [1, 1.5, 2, 3].flatMap(
-      (step) => callNumberPosition(routes.get(id), step * numberOffset * unitsPerPixel) ?? [],
-    );
-    const isFree = (choice: Position) =>
-      [...positions.values()].every((other) => distanceBetween(choice, other) >= numberSize * unitsPerPixel);
-    const position = choices.find(isFree) ?? choices[0];
-    if (position !== undefined) positions.set(id, position);
+  for (const { id } of numbers.toSorted(ascending((call) => lengthOf(routes.get(call.id)?.branch ?? [])))) {
+    const choices = callNumberPositions(routes.get(id), numberOffset * unitsPerPixel);
+    const position = choices.find((choice) => !taken.some((box) => overlapsCentered(box, choice, size))) ?? choices[0];
+    if (position === undefined) continue;
+    positions.set(id, position);
+    taken.push(boxAround(position, size));
   }
   return (
     <CanvasPortal>
@@ -79,20 +81,18 @@ function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] })
   );
 }
 
-/**
- * Returns the point at a distance along a branch. On a short edge, it returns a point offset from the midpoint to avoid
- * the connection handle.
- */
-function callNumberPosition(route: EdgeRoute | undefined, offset: number): Position | null {
-  const points = route?.branch ?? [];
-  const length = routeLength(points);
-  if (route?.sharedEnd === "source") return pointAlong(points, Math.min(0.35, offset / length));
-  const position = length === 0 ? null : pointAlong(points, Math.min(0.5, offset / length));
-  const [first, second] = points;
-  if (position === null || offset < length / 2 || first === undefined || second === undefined) return position;
-  return first.x === second.x
-    ? { x: position.x + offset * 0.6, y: position.y }
-    : { x: position.x, y: position.y - offset * 0.6 };
+/** Returns the positions for a number, best first: on its branch, and then beside it. */
+function callNumberPositions(route: EdgeRoute | undefined, offset: number): readonly Position[] {
+  if (route === undefined) return [];
+  const step = offset / lengthOf(route.branch);
+  const isBranch = route.sharedEnd === "source";
+  const fractions = [Math.min(isBranch ? 0.35 : 0.5, step), ...[1.5, 2, 3, 4].map((count) => count * step)];
+  const tangents = fractions.filter((fraction) => fraction < 0.8).map((fraction) => tangentAt(route.branch, fraction));
+  // On a short edge, a number would cover the connection handle.
+  const shifts = [...(isBranch || step < 0.5 ? [0] : []), 0.6, -0.6, 1, -1];
+  return shifts.flatMap((shift) =>
+    tangents.map(({ point, direction }) => moveAlong(point, { x: direction.y, y: -direction.x }, shift * offset)),
+  );
 }
 
 function dragCallNumber(session: Session, id: string, isParallel: boolean, downEvent: PointerEvent<HTMLElement>): void {
