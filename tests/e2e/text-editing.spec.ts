@@ -90,6 +90,21 @@ test("Escape discards an empty note and saves one that has text", { tag: "@prove
   });
 });
 
+test("the text editor continues lists and makes text bold", { tag: "@prove" }, async ({ page }) => {
+  await selectComponent(page, "Redirect API");
+  await page.keyboard.press("t");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("textbox", { name: "Edit text" })).toBeFocused();
+  await page.keyboard.type("1. List<T>\n");
+  await page.keyboard.press("Control+b");
+  await page.keyboard.type("fast");
+  await expect(page.getByRole("textbox", { name: "Edit text" })).toHaveValue("1. List<T>\n2. **fast**");
+  await page.keyboard.press("Escape");
+  const words = page.locator(".react-flow__node-annotation.selected text");
+  await expect(words).toHaveText(["1.", "List<T>", "2.", "fast"]);
+  await expect(words.last()).toHaveCSS("font-weight", "600");
+});
+
 test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
   await selectComponent(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });

@@ -91,7 +91,7 @@ function lineMarks(line: TextLine, area: Box, options: TextOptions, palette: Dia
     if (marker === undefined) return [];
     const outward = isRightToLeft ? 1 : -1;
     if (options.hasSteps)
-      return [...stepMarks({ x: edge + outward * (indent / 2 + 3), y: middle }, marker.slice(0, -1), palette)];
+      return [...stepMarks({ x: edge + outward * (indent - 11), y: middle }, marker.slice(0, -1), palette)];
     const direction = isRightToLeft ? "rtl" : undefined;
     return [mark("text", { ...text, x: edge + outward * 0.55 * size, textAnchor: "end", direction }, marker)];
   }

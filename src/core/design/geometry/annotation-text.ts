@@ -26,9 +26,7 @@ export const defaultAnnotationSize = {
 export const maxTextEms = 36;
 
 export function annotationFontOf({ textSize = "small", shows }: Annotation): TextFont {
-  const font = textFonts[textSize];
-  // A legend's lines need space for its discs.
-  return shows === "steps" ? { ...font, lineHeight: Math.max(28, font.lineHeight) } : font;
+  return { ...textFonts[textSize], hasSteps: shows === "steps" };
 }
 
 /** Returns true for text that the user hasn't resized. Text without a size style wraps at the default width. */
@@ -94,7 +92,7 @@ export function fitAnnotationText(
   if (fontSize <= annotationFontOf(annotation).size || fitsContent(annotation) || layout.panels.length > 0)
     return box.width === size.width ? layout : layOutAt(annotation, box.width);
   const lineHeight = Math.max(textFonts.small.lineHeight, 1.15 * fontSize);
-  const enlarged = layOutAt(annotation, box.width, { size: fontSize, lineHeight });
+  const enlarged = layOutAt(annotation, box.width, { ...annotationFontOf(annotation), size: fontSize, lineHeight });
   const { top } = annotationPadding[annotation.type];
   const shown = enlarged.lines.filter(({ y }, index) => index === 0 || top + y + lineHeight / 2 <= box.height);
   const isTruncated = shown.length < enlarged.lines.length;

@@ -84,6 +84,7 @@ test("lays out repetitive markup of the maximum length within the test's time li
       examples: [
         ["1. ", "\\"],
         ["", "- "],
+        [`${"*a ".repeat(50)}\n`.repeat(32), `${" a*".repeat(50)}\n`],
       ],
     },
   );

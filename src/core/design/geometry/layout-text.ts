@@ -13,6 +13,8 @@ export interface TextFont {
   readonly size: number;
   readonly lineHeight: number;
   readonly isBold?: boolean;
+  /** Leaves space in lists for the discs of a step legend. */
+  readonly hasSteps?: boolean;
 }
 
 export const textFonts: Readonly<Record<StyleValue<"textSize">, TextFont>> = {
@@ -66,9 +68,12 @@ export function layoutText(markdown: string, font: TextFont, width: number, fits
   return layout;
 }
 
+const hasPanel = ({ type }: Block): boolean => type === "table" || type === "code";
+
 function addBlocks(layout: TextLayout, blocks: readonly Block[], column: Column): void {
   const { size, lineHeight } = column.font;
-  for (const block of blocks) {
+  for (const [index, block] of blocks.entries()) {
+    if (index > 0 && blocks.slice(index - 1, index + 1).some(hasPanel)) layout.height += 6;
     if (block.type === "table") addTable(layout, block, column);
     else if (block.type === "list") addList(layout, block.items, column);
     else if (block.type === "code") addCode(layout, block.spans, column);
@@ -106,10 +111,11 @@ function addLines(
 }
 
 function addList(layout: TextLayout, items: readonly ListItem[], column: Column): void {
-  const { size } = column.font;
-  const inset = maxOf(items, ({ marker }) => textWidth(marker, size)) + 0.8 * size;
+  const { size, hasSteps } = column.font;
+  const inset = hasSteps ? 32 : maxOf(items, ({ marker }) => textWidth(marker, size)) + 0.8 * size;
   const inner = { ...column, indent: column.indent + inset, width: column.width - inset };
   for (const { marker, blocks } of items) {
+    if (hasSteps) layout.height += 8;
     const start = layout.lines.length;
     // The marker needs a line of its own unless the item starts with text.
     if (blocks[0]?.type !== "paragraph") addLines(layout, [], inner);

@@ -69,6 +69,8 @@ const costlyPattern = /^(?:[ \t]*(?:[-*+]|\d+[.)])[ \t]){9}|^(?:[^|\n]*\|){18}|\
 /** Wrapping a line takes time in proportion to its length times its spans. */
 const maxDelimiters = 200;
 const maxLines = 600;
+/** Emphasis can nest across lines, and the lexer recurses into it. */
+const maxNestable = 800;
 
 /** Parses a user's text. Text that would be slow to parse stays plain. */
 export function parseNote(source: string): readonly Block[] {
@@ -77,6 +79,7 @@ export function parseNote(source: string): readonly Block[] {
     !/[-*_`#|[]|\d[.)] /.test(source) ||
     costlyPattern.test(source) ||
     lines.length > maxLines ||
+    source.split(/[*_[]/).length > maxNestable ||
     lines.some((line) => line.split(/[*_`[\\<]/).length > maxDelimiters);
   return isPlain ? [{ type: "paragraph", spans: [{ text: source }] }] : parseMarkdown(source);
 }
