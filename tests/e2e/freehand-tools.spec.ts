@@ -28,7 +28,7 @@ test("the pen draws, the wheel still pans, the eraser removes only ink, and each
   const { x, y, width, height } = await boxOf(client);
 
   await page.keyboard.press("p");
-  await page.getByRole("radio", { name: "Violet" }).check();
+  await page.getByRole("button", { name: "Violet" }).click();
   // Drawing across a component doesn't move or select it.
   await drawStroke(page, [x - 60, y + height / 2], [x + width + 60, y + height / 2]);
   await expect(drawings(page)).toHaveCount(1);

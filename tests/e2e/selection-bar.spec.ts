@@ -113,6 +113,7 @@ test("drawn shapes connect from inside their border, take a style, and move alon
   await page.keyboard.press("Tab");
   await expect(styleBar(page).locator(":focus")).toHaveCount(0);
   await diamond.focus();
+  await expect(styleBar(page)).toBeVisible();
   await page.keyboard.press("F6");
   await expect(styleBar(page).getByRole("button").first()).toBeFocused();
 });

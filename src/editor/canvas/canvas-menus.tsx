@@ -12,6 +12,7 @@ import { TargetPicker } from "./insert/target-picker.tsx";
 import { styleMenus } from "./selection-bar/style-controls.tsx";
 
 const nodeActions = [
+  "-",
   "connect",
   "rename",
   "edit-description",

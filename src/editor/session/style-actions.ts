@@ -75,7 +75,7 @@ export function styleActions(session: Session): readonly Action[] {
     const isOn = (): boolean => choiceIn(session.store.getState())?.current === option;
     const formerLabel = option === null ? "Remove highlight" : `Highlight in ${option}`;
     return {
-      id: `${key === "color" ? "highlight" : key.toLowerCase()}-${option ?? "none"}`,
+      id: `${key === "color" ? "highlight" : `style-${key.toLowerCase()}`}-${option ?? "none"}`,
       name: changeLabel(key, option),
       group: "edit",
       keywords: key === "color" ? ["style", "marker", formerLabel] : ["style"],

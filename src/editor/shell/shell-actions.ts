@@ -81,7 +81,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         name: "Focus next pane",
         group: "panes",
         shortcuts: ["F6"],
-        keywords: ["focus", "palette", "canvas", "style", "dial", "pane"],
+        keywords: ["focus", "palette", "canvas", "dial", "pane"],
         run: () => focusNextRegion(1),
       },
       {
@@ -127,7 +127,7 @@ function showRecords(session: Session, setting: "entities" | "endpoints", fitOf:
 }
 
 /** The `data-region` values, in the order that F6 cycles through them. */
-const regions: readonly string[] = ["palette", "canvas", "dial", "pane", "inspector"];
+const regions: readonly string[] = ["palette", "canvas", "style", "dial", "pane", "inspector"];
 
 /** Focus targets by priority: the region's selected item, and then its first focusable control. */
 const focusSelectors = [

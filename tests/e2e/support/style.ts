@@ -27,7 +27,7 @@ export async function setStyle<Property extends keyof StyleOptions>(
   await expect(button(`${property}: ${value}`)).toBeFocused();
 }
 
-/** Clicks a tool in the top bar, such as "Add container", and then a type in its strip, such as "Zone". */
+/** Clicks a tool in the top bar, such as "Add container", and then a type in its strip, such as "Region". */
 export async function chooseTool(page: Page, tool: string, type?: string): Promise<void> {
   const click = (toolbar: string, name: string) =>
     page.getByRole("toolbar", { name: toolbar, exact: true }).getByRole("button", { name, exact: true }).click();

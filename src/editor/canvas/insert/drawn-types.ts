@@ -1,13 +1,13 @@
 import { Circle, Diamond, Frame, Group, PanelLeft, Square } from "lucide-react";
 import type { ComponentType } from "react";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Tool } from "#src/editor/session/session.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 
 /** One of the things that the box tool or the container tool can draw. */
-export interface DrawnType {
+interface DrawnType {
   readonly title: string;
   readonly Icon: ComponentType;
   readonly tool: Tool;
@@ -20,10 +20,14 @@ export const boxTypes: readonly DrawnType[] = [
   { title: "Diamond", Icon: Diamond, tool: { place: plainKind, variant: "diamond" } },
 ];
 
+function kindType(id: string): DrawnType {
+  const { title } = required(catalog.get(id), "the container type");
+  return { title, Icon: required(kindIcons.get(id), "the type's icon"), tool: { place: id } };
+}
+
 export const containerTypes: readonly DrawnType[] = [
+  kindType("boundary"),
   { title: "Group", Icon: Group, tool: { place: "boundary", variant: "group" } },
   { title: "Frame", Icon: Frame, tool: { write: "frame" } },
-  ...[...catalog.values()]
-    .filter(({ isContainer }) => isContainer)
-    .map(({ id, title }) => ({ title, Icon: required(kindIcons.get(id), "the type's icon"), tool: { place: id } })),
+  ...[...catalog.keys()].filter((id) => id !== "boundary" && kindDirectory.isContainer(id)).map(kindType),
 ];

@@ -27,9 +27,9 @@ const iconPaths: Readonly<Record<string, string>> = {
   "dash dashed": "M2 12h4m4 0h4m4 0h4",
   "dash dotted": "M3 12h.5M9 12h.5M15 12h.5M21 12h.5",
   weight: "M4 5h16M4 11h16v1H4zM4 18h16v2H4z",
-  "weight thin": "M3 12h18M9 4l3 3 3-3M9 20l3-3 3 3",
-  "weight medium": "M3 11.2h18v1.6H3zM9 3l3 3 3-3M9 21l3-3 3 3",
-  "weight thick": "M3 10.4h18v3.2H3zM3 12h18M9 2l3 3 3-3M9 22l3-3 3 3",
+  "weight thin": "M4 9h16M4 15h16",
+  "weight medium": "M4 7.5h16V9H4zM4 15h16v1.5H4z",
+  "weight thick": "M4 5.5h16V9H4zM4 7.25h16M4 15h16v3.5H4zM4 16.75h16",
   heads: "M3 8h18l-4-4M21 16H3l4 4",
   "heads none": "M3 12h18M3 9v6M21 9v6",
   "heads end": "M3 12h18M16 7l5 5-5 5",
@@ -45,7 +45,7 @@ const iconPaths: Readonly<Record<string, string>> = {
 };
 
 function styleIcon(key: StyleKey, option: StyleOption | undefined): ReactElement {
-  if (key === "color") return <span className={styles["swatch"]} data-colour={option} />;
+  if (key === "color") return <span className={styles["swatch"]} data-colour={option} data-swatch />;
   return (
     <svg viewBox="0 0 24 24" className={styles["icon"]} aria-hidden="true">
       <path d={iconPaths[option ? `${key} ${option}` : key]} />
