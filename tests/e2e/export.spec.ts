@@ -1,3 +1,4 @@
+import { readPdf } from "../slow/read-pdf.ts";
 import type { Page } from "@playwright/test";
 import { openJourney } from "./support/analysis-pane.ts";
 import {
@@ -56,7 +57,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   ];
   expect(large.width).toBe(2 * small.width);
   expect(large.height).toBe(2 * small.height);
-  expect(small.corner).toEqual([0xf4, 0xf6, 0xf8, 0xff]);
+  expect(small.corner).toEqual([0xff, 0xff, 0xff, 0xff]);
   expect(darkImage.corner).toEqual([0x0d, 0x13, 0x1a, 0xff]);
   expect(png1x.name).toBe(`${title}.png`);
   expect(png1x.bytes.includes("plimsoll-design")).toBe(true);
@@ -170,4 +171,23 @@ test("Share exports the open sequence as an image and as Mermaid", async ({ page
   await page.keyboard.press("Escape");
   const file = await captureDownload(page, () => runCommand(page, "Export sequence as Mermaid"));
   expect(file.bytes.toString()).toContain("sequenceDiagram");
+});
+
+test("Selection only limits a PNG, an SVG, and a PDF to the selected items", async ({ page }) => {
+  await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
+  await openTemplate(page, title);
+  await componentNode(page, "Read balancer").click();
+  await runCommand(page, "Image export options");
+  await page.getByRole("switch", { name: "Selection only" }).click();
+  const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
+  const { bytes } = await download("Download PNG");
+  expect(bytes.includes("plimsoll-design")).toBe(false);
+  expect((await inspectPng(page, bytes.toString("base64"))).width).toBeLessThan(600);
+  expect((await download("Download SVG")).bytes.toString()).not.toMatch(/<metadata|>Primary</);
+
+  await page.getByRole("button", { name: "Save as PDF" }).click();
+  await expect(page.locator("#printed-image")).toBeAttached();
+  const { pages } = await readPdf(await page.pdf({ preferCSSPageSize: true }));
+  expect(pages).toEqual([expect.stringMatching(/^Read balancer.{0,40}$/s)]);
+  await expect(page.locator("#printed-image")).toHaveCount(0);
 });

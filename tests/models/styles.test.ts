@@ -42,7 +42,7 @@ const stylesOf = ({ nodes, edges, annotations }: Design) =>
     ]),
   );
 
-test.each(realisticDesigns.filter((_, index) => index % 10 === 0))(
+test.each(realisticDesigns.filter((_, index) => index % 4 === 0))(
   "styles change no guess or metric of $id",
   ({ open }) => {
     const plain = inferTraffic(open());

@@ -30,7 +30,7 @@ import { printImage } from "./print-image.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
-import { selectedPart } from "./selected-part.ts";
+import { cropToSelection } from "./crop-to-selection.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
@@ -38,9 +38,9 @@ export type ExportMessage = string;
 type State = Pick<SessionState, "design" | "report" | "metricsVisibility">;
 
 /** Returns the selected items as the canvas shows them, or null if nothing is selected. */
-export function selectionOf(session: Session): Design | null {
+function selectionOf(session: Session): Design | null {
   const { design, selectedNodes } = session.store.getState();
-  return selectedPart(uiStore(session).get(focusSlice)?.design ?? design, selectedNodes);
+  return cropToSelection(uiStore(session).get(focusSlice)?.design ?? design, selectedNodes);
 }
 
 export async function printDiagram(

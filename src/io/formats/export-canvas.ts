@@ -84,7 +84,7 @@ export function buildExportCanvas(input: ExportInput) {
     const common = { key: keyOf(id), label, record };
     const shape = { ...common, description: capitalize(type), box };
     if (type === "frame")
-      shapes.unshift({ ...shape, form: type, style: styleOf(annotation, { align: "left", dash: "dashed" }) });
+      shapes.unshift({ ...shape, form: type, style: styleOf(annotation, { align: "left", dash: "dotted" }) });
     else if (type === "note" || type === "text")
       shapes.push({ ...shape, form: type, style: styleOf(annotation, { align: "left" }) });
     else {

@@ -127,7 +127,7 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
     guessed: isGuessed ? { kind: "name" } : {},
     from: formatOrigin(key, at, layer.mainFile),
   };
-  if (isGroup === true) return node;
+  if (isGroup === true || shape !== undefined) return node;
   // A generic box has no settings, so a component with a size is at least a service.
   const isSized = kind === "undecided" && component.sizes !== undefined;
   const sized = applySizes(isSized ? { ...node, kind: "service" } : node, component);

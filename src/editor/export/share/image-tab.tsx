@@ -14,7 +14,7 @@ import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { copyForGitHub, copyPng, downloadPng, downloadSvg, printDiagram } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
-import { selectedPart } from "../selected-part.ts";
+import { cropToSelection } from "../crop-to-selection.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
@@ -38,9 +38,9 @@ export function ImageTab() {
   const selected = useSession(() => selectedSequence(session));
   const sequence = view === "sequence" ? selected : null;
   const selectedIds = useSession((state) => state.selectedNodes);
-  const part = useMemo(() => selectedPart(focus?.design ?? design, selectedIds), [focus, design, selectedIds]);
+  const cropped = useMemo(() => cropToSelection(focus?.design ?? design, selectedIds), [focus, design, selectedIds]);
   const [isSelectionOnly, setIsSelectionOnly] = useState(false);
-  const selection = isSelectionOnly && sequence === null ? part : null;
+  const selection = isSelectionOnly && sequence === null ? cropped : null;
   return (
     <>
       {selected !== null && (
@@ -77,7 +77,7 @@ export function ImageTab() {
           />
         </div>
         <div className={styles["switches"]}>
-          {sequence === null && part !== null && (
+          {sequence === null && cropped !== null && (
             <SwitchField label="Selection only" checked={isSelectionOnly} onChange={setIsSelectionOnly} />
           )}
           <SwitchField
@@ -108,7 +108,7 @@ export function ImageTab() {
         note={
           selection
             ? "An image of a selection doesn't embed the design."
-            : "Downloaded images embed the whole design, so you can import them. Copied images don't."
+            : "PNG and SVG files embed the whole design, so you can import them. Copied images don't."
         }
         handlers={{
           ...(sequence !== null && {

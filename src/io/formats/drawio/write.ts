@@ -19,7 +19,7 @@ const styles: Readonly<Record<ExportShape["form"], string>> = {
   zone: "container=1;collapsible=0;verticalAlign=top;spacingLeft=10;",
   shape: "",
   note: "shape=note;size=12;verticalAlign=top;spacing=8;",
-  text: "text;verticalAlign=top;spacing=0;overflow=width;",
+  text: "text;verticalAlign=top;spacing=0;",
   frame: "verticalAlign=top;spacingLeft=8;",
 };
 
@@ -74,7 +74,8 @@ function writeShape(shape: ExportShape, boxes: ReadonlyMap<string, Box>): string
     formatStyle(shape.style, {
       html: Number(isMarkdown),
       fillColor: fillOf(shape) ?? "none",
-      ...(form === "text" && { strokeColor: "none" }),
+      // Text fits its box exactly, so a wider font needs extra space.
+      ...(form === "text" && { strokeColor: "none", spacingRight: shape.style.align === "left" ? -40 : 0 }),
       ...(shape.style.textSize === "large" && { fontStyle: 1 }),
     });
   return object(
@@ -90,7 +91,7 @@ function writeArrow(arrow: ExportArrow, boxes: ReadonlyMap<string, Box>): string
   const { key, label, record, source, target, strokeStyle, points } = arrow;
   const [first, last] = [points[0], points.at(-1)];
   const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));
-  const style = `rounded=1;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle(arrow.style)}`;
+  const style = `rounded=1;labelBackgroundColor=#ffffff;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle(arrow.style)}`;
   const waypoints = points.slice(1, -1).map(({ x, y }) => `<mxPoint x="${num(x)}" y="${num(y)}"/>`);
   const ends = Object.entries({ sourcePoint: first, targetPoint: last }).map(
     ([name, point]) => point && `<mxPoint x="${point.x}" y="${point.y}" as="${name}"/>`,

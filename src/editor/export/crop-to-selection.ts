@@ -9,7 +9,7 @@ import { indexById } from "#src/core/util/collections.ts";
  * Returns the selected items in place, with the contents of containers and frames and the lines between them, or null
  * if nothing is selected. The result is only for drawing, because its journeys refer to items that it lacks.
  */
-export function selectedPart(design: Design, selectedIds: ReadonlySet<string>): Design | null {
+export function cropToSelection(design: Design, selectedIds: ReadonlySet<string>): Design | null {
   if (selectedIds.size === 0) return null;
   const placed = sceneOf(design, kindDirectory.isContainer).design;
   const ids = new Set(withFrameContents(placed, selectedIds, kindDirectory.isContainer));

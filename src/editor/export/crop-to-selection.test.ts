@@ -3,11 +3,11 @@ import { defaultImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { renderDiagramSvg } from "./export-files.ts";
-import { selectedPart } from "./selected-part.ts";
+import { cropToSelection } from "./crop-to-selection.ts";
 
 const design = whiteboardDesign();
 const state = { design, report: reportOf(design), metricsVisibility: "auto" } as const;
-const partOf = (...ids: string[]) => selectedPart(design, new Set(ids));
+const crop = (...ids: string[]) => cropToSelection(design, new Set(ids));
 
 test.each([
   [
@@ -20,20 +20,20 @@ test.each([
   ],
   [["frame"], ["check", "done", "yes", "frame"]],
 ])("%j has its contents and the lines between them", (ids, expected) => {
-  const { nodes, edges, annotations } = partOf(...ids) ?? design;
+  const { nodes, edges, annotations } = crop(...ids) ?? design;
   expect([...nodes.keys(), ...edges.keys(), ...annotations.keys()]).toEqual(expected);
 });
 
 test("an image of a selection stays in place, keeps its step numbers, and reveals nothing else", () => {
-  const part = partOf("booking", "orders");
-  expect(part?.nodes.get("booking")?.position).toEqual({ x: 380, y: 228 });
-  const svg = renderDiagramSvg(state, null, defaultImagePreferences, null, null, part);
+  const cropped = crop("booking", "orders");
+  expect(cropped?.nodes.get("booking")?.position).toEqual({ x: 380, y: 228 });
+  const svg = renderDiagramSvg(state, null, defaultImagePreferences, null, null, cropped);
   for (const text of [">Booking<", ">Orders<", ">2<"]) expect(svg).toContain(text);
   expect(svg).not.toMatch(/Fans|Mail|VPC|<metadata/);
 });
 
 test("a selected legend lists the whole journey", () => {
-  expect(renderDiagramSvg(state, null, defaultImagePreferences, null, null, partOf("legend"))).toContain("Mail");
+  expect(renderDiagramSvg(state, null, defaultImagePreferences, null, null, crop("legend"))).toContain("Mail");
 });
 
 test.each([
