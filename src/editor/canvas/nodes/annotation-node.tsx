@@ -71,7 +71,7 @@ export const AnnotationNode = memo(function AnnotationNode({
         ) : null}
         {isEditing && <SourceEditor record={record} />}
       </div>
-      {selected && type !== "freehand" && <Resizer record={record} />}
+      {selected && !isEditing && type !== "freehand" && <Resizer record={record} />}
     </>
   );
 });
