@@ -39,7 +39,7 @@ export const AnnotationNode = memo(function AnnotationNode({
   const title = capitalize(annotationLabels[type]);
   const isDimmed = useIsDimmed(id);
   // A node renders on every frame of a drag.
-  const picture = useMemo(() => {
+  const drawing = useMemo(() => {
     if (record.type === "image") return null;
     const box = { x: 0, y: 0, width, height };
     const words = isEditing ? [] : annotationTextMarks(record, box, canvasPalette);
@@ -62,7 +62,7 @@ export const AnnotationNode = memo(function AnnotationNode({
       >
         <svg className={styles["picture"]} aria-hidden="true">
           {record.pinnedTo === undefined ? null : <LeaderLine note={record} node={record.pinnedTo} />}
-          {picture}
+          {drawing}
         </svg>
         {type === "image" ? (
           <Suspense fallback={null}>
