@@ -154,7 +154,8 @@ test("dragging one call number onto another makes the calls parallel, and a comm
   await page.keyboard.press("Escape");
   await componentNode(page, "API").click();
   const numbers = page.locator("[data-call]");
-  await expect(numbers).toHaveText(["1", "2"]);
+  // The cache is checked first.
+  await expect(numbers).toHaveText(["2", "1"]);
   const [first, second] = [await boxOf(numbers.first()), await boxOf(numbers.last())];
   await page.mouse.move(second.x + second.width / 2, second.y + second.height / 2);
   await page.mouse.down();

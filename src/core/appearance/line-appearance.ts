@@ -1,7 +1,9 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { type ArrowTip, arrowSize, type HeadShape, shortenEnd, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { type ArrowTip, arrowSize, type HeadShape, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
-import type { Polyline } from "#src/core/design/geometry/polyline.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
 import type { Style, StyleValue } from "#src/core/design/style/style.ts";
 import type { EdgeState } from "./edge-appearance.ts";
 import type { DiagramPalette } from "./palette.ts";
@@ -59,8 +61,19 @@ export function tipsOf(points: Polyline, { heads }: LineAppearance): ArrowTip[] 
 /** Ends a line inside its filled arrowheads, so that it doesn't blunt their tips. */
 export function shaftOf(points: Polyline, { heads, headShape }: LineAppearance): Polyline {
   if (heads === "none" || headShape === "open") return points;
-  const shaft = shortenEnd(points, arrowSize.head - 1);
-  return heads === "both" ? shortenEnd(shaft.toReversed(), arrowSize.head - 1).toReversed() : shaft;
+  const trim = (line: Polyline): Polyline => startOf(line, Math.max(0, lengthOf(line) - arrowSize.head + 1));
+  return trim(heads === "both" ? trim(points.toReversed()).toReversed() : points);
+}
+
+/** Keeps a connection's arrowheads clear of the stacks and tags of its cards. */
+export function visiblePoints(
+  { source, target, heads }: DesignEdge,
+  points: Polyline,
+  cards: ReadonlyMap<string, Box>,
+  [atSource = noDecorations, atTarget = noDecorations]: readonly (CardDecorations | undefined)[],
+): Polyline {
+  const line = heads === "none" ? points : endBeforeCard(points, cards.get(target), atTarget);
+  return heads === "both" ? endBeforeCard(line.toReversed(), cards.get(source), atSource).toReversed() : line;
 }
 
 /** Returns the color of a label's text. */

@@ -1,12 +1,12 @@
 import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/core/appearance/edge-label.ts";
-import { labelInk, lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { labelInk, lineAppearance, visiblePoints } from "#src/core/appearance/line-appearance.ts";
 import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
 import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type Box, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
-import { type CardDecorations, endBeforeCard } from "#src/core/design/geometry/card-decorations.ts";
+import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, labelBoxes, leaderLineOf, placeLabels } from "#src/core/design/geometry/place-labels.ts";
@@ -21,6 +21,7 @@ interface EdgeContext {
   readonly decorationsOf: (id: string) => CardDecorations;
   /** The boxes that labels avoid. */
   readonly obstacles: readonly Box[];
+  readonly containers: readonly { readonly box: Box }[];
   readonly palette: DiagramPalette;
   readonly zoom: number;
   readonly textScale: number;
@@ -40,7 +41,13 @@ interface DrawnEdges {
 export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): DrawnEdges {
   const { routes, cards, decorationsOf, obstacles, palette, zoom, textScale } = context;
   const shapes = new Map(edges.flatMap(({ edge, label }) => (label ? [[edge.id, edgeLabelShapes(label)]] : [])));
-  const labels = placeLabels(routes, shapes, obstacles, textScale === 1 ? "cover" : "leave-out");
+  const labels = placeLabels(
+    routes,
+    shapes,
+    obstacles,
+    textScale === 1 ? "cover" : "leave-out",
+    context.containers.map(({ box }) => box),
+  );
   const below: string[] = [];
   const above: string[] = [];
   const boxes = [...labels.values()].flatMap(labelBoxes);
@@ -48,7 +55,7 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
     const { edge, strokeStyle, state, label } = drawn;
     const [route, placement] = [routes.get(edge.id), labels.get(edge.id)];
     if (route === undefined) continue;
-    const points = endBeforeCard(route.points, cards.get(edge.target), decorationsOf(edge.target));
+    const points = visiblePoints(edge, route.points, cards, [edge.source, edge.target].map(decorationsOf));
     boxes.push(...points.map(pointBox));
     below.push(
       marksToSvg(lineMarks({ ...route, points }, lineAppearance(edge, strokeStyle, state), palette, 1 / zoom)),

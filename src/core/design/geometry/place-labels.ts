@@ -4,6 +4,7 @@ import type { Box, Size } from "./box.ts";
 import {
   boxAround,
   boxBetween,
+  containsBox,
   distanceBetween,
   expandBox,
   midpointOf,
@@ -51,6 +52,10 @@ const trunkPenalty = 20;
 const abbreviationPenalty = 50;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
+/** Penalty for covering a container's border. It's enough to slide a label along its segment. */
+const borderPenalty = 11;
+/** A disc on a shorter branch would hide the arrowhead, so it can use the trunk. */
+const minDiscBranch = 44;
 /** Initial gap between an edge and a label placed next to it. */
 const sideGap = 4;
 /** Penalty for a position next to the edge, and for each unit of distance from it. */
@@ -90,8 +95,12 @@ export function placeLabels<Shape extends LabelSize>(
   labels: ReadonlyMap<string, readonly Shape[]>,
   obstacles: Iterable<Box>,
   ifNoSpace: "cover" | "leave-out" = "cover",
+  containers: readonly Box[] = [],
 ): ReadonlyMap<string, LabelPlacement<Shape>> {
   const occupied = new BoxIndex(obstacles);
+  const containerIndex = new BoxIndex(containers);
+  const isOnBorder = (box: Box): boolean =>
+    containerIndex.findIntersecting(areaOf(box)).some((container) => !containsBox(container, expandBox(box, margin)));
   // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
   const segmentCounter = createBoxCounter([...routes.values()].flatMap(({ points }) => segmentBoxes(points)));
   const placements = new Map<string, LabelPlacement<Shape>>();
@@ -99,7 +108,8 @@ export function placeLabels<Shape extends LabelSize>(
     const route = routes.get(id);
     if (route === undefined) continue;
     const { at, disc } = shapes[0] ?? {};
-    const segments = segmentsOf(route, at);
+    const needsTrunk = disc !== undefined && lengthOf(route.branch) < minDiscBranch;
+    const segments = segmentsOf(needsTrunk ? { ...route, branch: route.points } : route, at);
     const ownSegments = segmentBoxes(route.branch);
     // The text beside a disc has no background, so it avoids its own edge too.
     const countOtherEdges = (area: Area) =>
@@ -109,10 +119,11 @@ export function placeLabels<Shape extends LabelSize>(
       for (const candidate of candidates) {
         if (best !== null && candidate.cost >= best.cost) continue;
         const area = areaOf(boxAround(candidate.center, candidate.shape));
-        if (!labelBoxes(candidate).every((box) => occupied.isFree(areaOf(box)))) continue;
+        const boxes = labelBoxes(candidate);
+        if (!boxes.every((box) => occupied.isFree(areaOf(box)))) continue;
         const covered = countOtherEdges(area);
         if (covered > 0 && ifNoSpace === "leave-out") continue;
-        const cost = candidate.cost + edgeOverlapPenalty * covered;
+        const cost = candidate.cost + edgeOverlapPenalty * covered + borderPenalty * boxes.filter(isOnBorder).length;
         if (best === null || cost < best.cost) best = { ...candidate, cost };
       }
       return best;
@@ -224,7 +235,9 @@ function candidatesNextToEdge<Shape extends LabelSize>(
         const normal = moveAlong(zeroPoint, { x: direction.y, y: -direction.x }, direction.y > direction.x ? 1 : -1);
         const away = (extentAlong(normal, shape) + (disc ? extentAlong(normal, disc) : 0)) / 2 + sideGap + distance;
         const start = { x: point.x + hang * (shape.width / 2 - bendMargin), y: point.y };
-        const cost = baseCost + 20 * Math.abs(fraction - 0.5) + Math.abs(hang);
+        // A disc also stays clear of the corner or arrowhead at each end.
+        const isCramped = disc !== undefined && Math.min(fraction, 1 - fraction) * length < disc.height;
+        const cost = baseCost + (isCramped ? 80 : 20) * Math.abs(fraction - 0.5) + Math.abs(hang);
         const anchor = distance > 0 || disc ? point : undefined;
         for (const by of [-away, away]) found.push({ center: moveAlong(start, normal, by), shape, cost, anchor });
       }
@@ -235,7 +248,7 @@ function candidatesNextToEdge<Shape extends LabelSize>(
 
 /** Returns the ends of a label's leader line, which is perpendicular to the edge. Null if the label needs none. */
 export function leaderLineOf({ anchor, center, shape }: LabelPlacement): readonly [Position, Position] | null {
-  if (anchor === undefined) return null;
+  if (anchor === undefined || shape.width === 0) return null;
   // Text that's near its disc clearly belongs to it.
   if (shape.disc && overlapsCentered(boxAround(anchor, shape.disc), center, shape, 20)) return null;
   return [anchor, Math.abs(anchor.x - center.x) < shape.width / 2 ? { x: anchor.x, y: center.y } : center];

@@ -6,7 +6,6 @@ import { labelAnchor, stepOfEdges } from "#src/core/appearance/edge-label.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import type { EdgeEnd } from "#src/core/design/geometry/edge-ports.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
@@ -46,7 +45,7 @@ import { EdgeLabels, StepDisc, shownLabel } from "./edge-labels.tsx";
 import { EdgeLine, lineProps } from "./edge-line.tsx";
 import { BendHandle, Handle, LabelHandle } from "./line-handles.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
-import { cardDecorationsSlice } from "./sync-card-decorations.ts";
+import { useVisiblePoints } from "./use-visible-points.ts";
 import { isBundled } from "./use-edge-bundling.ts";
 
 /** Renders a connection. By default, its dashes show the call mode, and its color the journey or a failing target. */
@@ -113,12 +112,8 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) === true);
   const isUnchanged = useUi(comparisonSlice, (comparison) => isUnchangedEdge(comparison, id, target));
   const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
-  const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
   const [isHovered, setIsHovered] = useState(false);
-  const points = useMemo(
-    () => (isFar ? route.points : endBeforeCard(route.points, canvas.getState().boxes.get(target), decorations)),
-    [route, canvas, target, decorations, isFar],
-  );
+  const points = useVisiblePoints(record, route.points, isFar);
 
   const { hasMetrics, step } = facts;
   const isDimmed = isUnchanged || isOffSlide;

@@ -53,11 +53,13 @@ function labelStyle({ edge, route }: EdgeLabelsProps, placement: Placement, isEx
   const away = (offset: number, size: number): number => (disc && Math.abs(offset) > size / 2 ? Math.sign(offset) : 0);
   const [right, down] = [away(center.x - anchor.x, width), away(center.y - anchor.y, height)];
   const position = `${center.x - (right * width) / 2}px, ${center.y - (down * height) / 2}px`;
+  // A label without a position floats above the line, clear of its disc and middle handle.
+  const top = placement ? 50 * down - 50 : -160;
   const shownScale = isExpanded ? `max(${scale}, var(--pixel, 1))` : scale;
   return {
     "--label-ink": inkValue(labelInk(edge)),
     minWidth: shape?.lines[0]?.startsWith(rateSlot) ? undefined : width / scale,
-    transform: `translate(${position}) scale(${shownScale}) translate(${50 * right - 50}%, ${50 * down - 50}%)`,
+    transform: `translate(${position}) scale(${shownScale}) translate(${50 * right - 50}%, ${top}%)`,
   } as CSSProperties;
 }
 

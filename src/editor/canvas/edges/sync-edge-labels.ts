@@ -51,8 +51,10 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     boxes: ReadonlyMap<string, Box>,
     extraObstacles: readonly Box[] = [],
   ) => {
-    const obstacles = [...obstaclesOf(canvas.getState().groups.design, boxes), ...extraObstacles];
-    return placeLabels(routes, labelShapesById, obstacles, canvas.getState().size === "whole" ? "cover" : "leave-out");
+    const { groups, size, nodes } = canvas.getState();
+    const containers = nodes.flatMap(({ id, type }) => (type === "container" ? (boxes.get(id) ?? []) : []));
+    const obstacles = [...obstaclesOf(groups.design, boxes), ...extraObstacles];
+    return placeLabels(routes, labelShapesById, obstacles, size === "whole" ? "cover" : "leave-out", containers);
   };
   const placeAll = () => {
     const { routes, boxes, labels } = canvas.getState();

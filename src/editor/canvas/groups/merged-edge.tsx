@@ -1,9 +1,8 @@
-import { type JSX, memo, useEffect, useMemo, useState } from "react";
+import { type JSX, memo, useEffect, useState } from "react";
 import { stepOfEdges } from "#src/core/appearance/edge-label.ts";
 import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
@@ -20,7 +19,7 @@ import { isEdgeOffSlide, isUnchangedEdge } from "../edges/canvas-edge-appearance
 import styles from "../edges/edge.module.css";
 import { EdgeLabels, StepDisc, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, lineProps } from "../edges/edge-line.tsx";
-import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
+import { useVisiblePoints } from "../edges/use-visible-points.ts";
 import { useEdgeStateLookup } from "../edges/use-edge-state-lookup.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { groupsHiding } from "./hidden-selection.ts";
@@ -35,7 +34,7 @@ interface MergedEdgeProps {
 /** Renders the connections between a collapsed group and one other card as one line with their summed rate. */
 export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedEdgeProps): JSX.Element | null {
   const { id, source, target } = record;
-  const { session, canvas } = useCanvasTools();
+  const { session } = useCanvasTools();
   const edges = useCanvas(({ groups }) => groups.merged.get(id)) ?? [record];
   const route = useCanvas(({ routes }) => routes.get(id));
   const isFar = useCanvas(({ detail }) => detail !== "full");
@@ -48,7 +47,6 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
     edges.every((edge) => isUnchangedEdge(comparison, edge.id, edge.target)),
   );
   const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
-  const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
   const ratedEdges = hasMetrics ? edges : [];
   const rate = useTotalRate(ratedEdges);
   const [isHovered, setIsHovered] = useState(false);
@@ -56,10 +54,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   useEffect(() => {
     if (isEditing) setGroupsCollapsed(session, groupsHiding(displayedDesign(session), [id]), false);
   }, [isEditing, session, id]);
-  const points = useMemo(
-    () => endBeforeCard(route?.points ?? [], canvas.getState().boxes.get(target), decorations),
-    [route, canvas, target, decorations],
-  );
+  const points = useVisiblePoints(record, route?.points ?? []);
   if (route === undefined) return null;
 
   const { design } = session.store.getState();
