@@ -1,3 +1,4 @@
+import { countOverlaps } from "./layout/count-overlaps.ts";
 import { ascending, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -19,7 +20,7 @@ import {
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import { spotGap } from "./layout/find-clear-spot.ts";
-import { countOverlaps, isMovableNote, placeNotes } from "./layout/place-notes.ts";
+import { isMovableNote, placeNotes } from "./layout/place-notes.ts";
 import { rowGap } from "./node-sizes.ts";
 import { withPlacements } from "./placements.ts";
 import { positionIn } from "./queries.ts";

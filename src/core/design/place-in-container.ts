@@ -1,3 +1,4 @@
+import { countOverlaps } from "./layout/count-overlaps.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
 import { type Box, boxAround, expandBox, overlaps, type Size, zeroPoint } from "./geometry/box.ts";
@@ -65,13 +66,14 @@ export function placeInLevel({ boxes, newNodes, links, corner, viewport }: Level
     if (next === null) break;
     pending.splice(pending.indexOf(next.node), 1);
     const bounds = boundingBoxOf([...all.values()]);
-    const isNearby = within(searchAreaOf(next, bounds));
+    const area = searchAreaOf(next, bounds);
+    const isNearby = (box: Box): boolean => overlaps(box, area);
     const obstacles = [...all.values()].filter(isNearby);
     const labels = labelBoxes(labeledLinks, all).filter(isNearby);
     const isFree = (box: Box) =>
       (corner === null || (box.x >= corner.x && box.y >= corner.y)) &&
-      !obstacles.some((other) => isTooClose(box, other, clearance.ofParts)) &&
-      !labels.some((other) => isTooClose(box, other, clearance.ofWords));
+      countOverlaps(expandBox(box, clearance.ofParts), obstacles) === 0 &&
+      countOverlaps(expandBox(box, clearance.ofWords), labels) === 0;
     const segments = links.flatMap(({ source, target }) => {
       const [from, to] = [all.get(source), all.get(target)];
       return from === undefined || to === undefined ? [] : approximateRoute(from, to).filter(isNearby);
@@ -128,10 +130,6 @@ function searchAreaOf({ node, neighbors }: NextNode, bounds: Box): Box {
   return expandBox(boundingBoxOf(starts), marginX, marginY);
 }
 
-function within(area: Box): (box: Box) => boolean {
-  return (box) => overlaps(box, area);
-}
-
 /** Returns the lowest-cost free cell in or next to the neighbors' columns. */
 function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, isFree: (box: Box) => boolean): Box {
   const size = sizeOf(node);
@@ -140,31 +138,22 @@ function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, 
     const nearest = minBy(peers, (other) => Math.abs(other[axis] - at))?.[axis] ?? at;
     return Math.abs(nearest - at) <= snapDistance ? nearest : at;
   };
-  let best: { readonly cell: Box; readonly cost: number } | null = null;
-  for (const { box } of neighbors.slice(0, maxNeighbors)) {
+  const cells = neighbors.slice(0, maxNeighbors).flatMap(({ box }) => {
     const columns = [box.x + box.width + gridGap.columns, box.x, box.x - gridGap.columns - size.width];
     // For a container that is wider than its neighbor, also try the diagram's left edge.
     if (size.width > box.width) columns.push(context.bounds.x);
-    for (const x of columns) {
-      for (const row of rowOffsets) {
-        const cell = { x: snap("x", x), y: snap("y", box.y + row * rowHeight), ...size };
-        if (!isFree(cell)) continue;
-        const cost = placementCost(cell, neighbors, context);
-        if (best === null || cost < best.cost) best = { cell, cost };
-      }
-    }
-  }
+    return columns.flatMap((x) =>
+      rowOffsets.map((row) => ({ x: snap("x", x), y: snap("y", box.y + row * rowHeight), ...size })),
+    );
+  });
+  const best = minBy(cells.filter(isFree), (cell) => placementCost(cell, neighbors, context));
   // If no cell is free, place the node below the diagram.
   const { x, y, height } = context.bounds;
-  return best?.cell ?? { x, y: y + height + gridGap.rows, ...size };
+  return best ?? { x, y: y + height + gridGap.rows, ...size };
 }
 
 function sizeOf({ width, height }: Unplaced): Size {
   return { width, height };
-}
-
-function isTooClose(first: Box, second: Box, margin: number): boolean {
-  return overlaps(expandBox(first, margin), second);
 }
 
 /** Approximates the bounds of edge labels: between the two columns, level with the target. */

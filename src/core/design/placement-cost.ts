@@ -1,6 +1,7 @@
-import type { Position } from "./document.ts";
+import { boundingBoxOf } from "./geometry/scene.ts";
+import { countOverlaps, segmentBoxes } from "./layout/count-overlaps.ts";
 import type { Size } from "./geometry/box.ts";
-import { type Box, boxBetween, centerOf, overlaps, segmentsAlong } from "./geometry/box.ts";
+import { type Box, centerOf, midpointOf, overlaps } from "./geometry/box.ts";
 import { facingSides } from "./geometry/edge-ports.ts";
 
 /** An existing node that is connected to the node being placed. */
@@ -43,11 +44,10 @@ export const defaultViewport: Size = { width: 1200, height: 700 };
 
 /** Computes the cost of placing a new node in a grid cell. Lower is better. */
 export function placementCost(cell: Box, neighbors: readonly Neighbor[], context: PlacementContext): number {
-  let cost =
-    costs.size *
-    (viewportRatio(context.viewport, union(context.bounds, cell, context.reservedWidth)) -
-      viewportRatio(context.viewport, context.bounds));
-  for (const existingSegment of context.segments) if (overlaps(existingSegment, cell)) cost += costs.crossing;
+  const { viewport, bounds, reservedWidth } = context;
+  const grown = boundingBoxOf([bounds, { ...cell, width: cell.width + reservedWidth }]);
+  let cost = costs.size * (viewportRatio(viewport, grown) - viewportRatio(viewport, bounds));
+  cost += costs.crossing * countOverlaps(cell, context.segments);
   for (const { box, isCaller, isAsync } of neighbors) {
     const [from, to] = isCaller ? [box, cell] : [cell, box];
     const side = facingSides(from, to).from;
@@ -56,7 +56,7 @@ export function placementCost(cell: Box, neighbors: readonly Neighbor[], context
     for (const segment of approximateRoute(from, to)) {
       cost += segment.width + segment.height;
       for (const other of context.boxes) if (other !== box && overlaps(segment, other)) cost += costs.around;
-      for (const existingSegment of context.segments) if (overlaps(segment, existingSegment)) cost += costs.crossing;
+      cost += costs.crossing * countOverlaps(segment, context.segments);
     }
   }
   return cost;
@@ -65,45 +65,15 @@ export function placementCost(cell: Box, neighbors: readonly Neighbor[], context
 /** Approximates an edge's route, ignoring obstacles. It joins the centers of the facing sides and turns halfway. */
 export function approximateRoute(source: Box, target: Box): readonly Box[] {
   const { from } = facingSides(source, target);
-  const isHorizontal = from === "left" || from === "right";
-  const start = centerOf(source);
-  const end = centerOf(target);
-  const [one, other] = isHorizontal
-    ? [
-        sideCoordinate(source.x, source.width, from === "right"),
-        sideCoordinate(target.x, target.width, from !== "right"),
-      ]
-    : [
-        sideCoordinate(source.y, source.height, from === "bottom"),
-        sideCoordinate(target.y, target.height, from !== "bottom"),
-      ];
-  const turn = (one + other) / 2;
-  const points: readonly Position[] = isHorizontal
-    ? [
-        { x: one, y: start.y },
-        { x: turn, y: start.y },
-        { x: turn, y: end.y },
-        { x: other, y: end.y },
-      ]
-    : [
-        { x: start.x, y: one },
-        { x: start.x, y: turn },
-        { x: end.x, y: turn },
-        { x: end.x, y: other },
-      ];
-  return segmentsAlong(points).map((segment) => boxBetween(...segment));
+  const [axis, length] = from === "left" || from === "right" ? (["x", "width"] as const) : (["y", "height"] as const);
+  const isForward = from === "right" || from === "bottom";
+  const start = { ...centerOf(source), [axis]: source[axis] + (isForward ? source[length] : 0) };
+  const end = { ...centerOf(target), [axis]: target[axis] + (isForward ? 0 : target[length]) };
+  const turn = { [axis]: midpointOf(start, end)[axis] };
+  return segmentBoxes([start, { ...start, ...turn }, { ...end, ...turn }, end]);
 }
-
-const sideCoordinate = (start: number, length: number, isFar: boolean) => (isFar ? start + length : start);
 
 /** Returns the diagram size as a multiple of the viewport size, or 1 if the diagram fits. */
 function viewportRatio(viewport: Size, { width, height }: Size): number {
   return Math.max(1, width / viewport.width, height / viewport.height);
-}
-
-function union(one: Box, other: Box, reservedWidth: number): Size {
-  return {
-    width: Math.max(one.x + one.width, other.x + other.width + reservedWidth) - Math.min(one.x, other.x),
-    height: Math.max(one.y + one.height, other.y + other.height) - Math.min(one.y, other.y),
-  };
 }

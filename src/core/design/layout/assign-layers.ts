@@ -12,7 +12,8 @@ export function assignLayers<Item>(items: readonly Item[], arcs: Iterable<readon
     targets.add(target);
   }
   // Start from the items that nothing calls, so that a cycle breaks at the arc that leads back to its entry.
-  const order = reversePostorder([...items.filter((item) => !targets.has(item)), ...items], next);
+  const roots = [...items.filter((item) => !targets.has(item)), ...items];
+  const order = postOrder(roots, (item) => next.get(item) ?? []).reverse();
   const visited = new Set<Item>();
   const layerOf = new Map<Item, number>();
   for (const item of order) {
@@ -27,8 +28,4 @@ export function assignLayers<Item>(items: readonly Item[], arcs: Iterable<readon
     layers[index]?.push(item);
   }
   return layers;
-}
-
-function reversePostorder<Item>(roots: readonly Item[], next: ReadonlyMap<Item, readonly Item[]>): readonly Item[] {
-  return postOrder(roots, (item) => next.get(item) ?? []).reverse();
 }

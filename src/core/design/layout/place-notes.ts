@@ -1,5 +1,6 @@
+import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
 import type { Annotation, Design, Position } from "../document.ts";
-import { type Box, boxBetween, containsBox, expandBox, overlaps, segmentsAlong } from "../geometry/box.ts";
+import { type Box, boxBetween, containsBox, expandBox, overlaps } from "../geometry/box.ts";
 import { routeEdges } from "../geometry/edge-routing.ts";
 import { noteLeaderLine } from "../geometry/note-leader-line.ts";
 import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
@@ -25,8 +26,8 @@ export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isC
   const groups = containers.map(({ box }) => box);
   const edges = [...design.edges.values()].map(({ id, source, target }) => ({ id, source, target }));
   const lines = [...routeEdges(nodeBoxes, edges, groups).values()]
-    .flatMap(({ points }) => segmentsAlong(points))
-    .map((segment) => expandBox(boxBetween(...segment), lineClearance));
+    .flatMap(({ points }) => segmentBoxes(points))
+    .map((segment) => expandBox(segment, lineClearance));
   const solids = [...nodeBoxes.values()];
   for (const { annotation, box } of annotations)
     if (annotation.type !== "frame" && annotation.type !== "arrow" && !wanted.has(annotation.id)) solids.push(box);
@@ -52,10 +53,6 @@ export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isC
     positions.set(annotation.id, positionIn(design, anchorIdOf(annotation), spot));
   }
   return withPlacements(design, { positions });
-}
-
-export function countOverlaps(box: Box, others: readonly Box[]): number {
-  return others.reduce((count, other) => count + Number(overlaps(box, other)), 0);
 }
 
 /** A group's title counts as part of its border. */

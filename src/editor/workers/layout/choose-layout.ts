@@ -9,7 +9,7 @@ import { gridLayout, type Placement } from "#src/core/design/layout/grid-layout.
 import { isMovableNote, placeNotes } from "#src/core/design/layout/place-notes.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { placementBetween, withPlacements } from "#src/core/design/placements.ts";
-import { indexById, mapValues } from "#src/core/util/collections.ts";
+import { getOrCreate, indexById, mapValues } from "#src/core/util/collections.ts";
 import type { LayoutRequest } from "#src/editor/session/ports.ts";
 import { layeredLayout, type RunElk } from "./layered-layout.ts";
 import { labelOf, type ScoredLayout, scoreLayout } from "./score-layout.ts";
@@ -35,8 +35,12 @@ export async function chooseLayout(whole: Design, request: LayoutRequest, runElk
   const target = { width: Math.max(1, area.width - margins.x), height: Math.max(1, area.height - margins.y) };
   const options = { isContainer, target, direction };
   const spacings = spacingsOf(design);
+  // Many candidates are the same, and routing them is slow.
+  const rated = new Map<string, ScoredLayout>();
   const rate = (placement: Placement): ScoredLayout =>
-    scoreLayout(withNotesBeside(withPlacements(design, placement)), target, direction);
+    getOrCreate(rated, JSON.stringify([...placement.positions, ...placement.sizes]), () =>
+      scoreLayout(withNotesBeside(withPlacements(design, placement)), target, direction),
+    );
   /** Aligns a layout in evenly spaced rows and columns, unless that makes it worse. */
   const tidy = (layout: ScoredLayout): ScoredLayout => {
     const snap = (input: Design): ScoredLayout => rate(gridLayout(input, { ...options, sourceBoxes: layout.boxes }));

@@ -4,19 +4,12 @@ import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import {
-  type Box,
-  boxBetween,
-  overlaps,
-  routeLength,
-  type Size,
-  segmentsAlong,
-} from "#src/core/design/geometry/box.ts";
+import { type Box, overlaps, routeLength, type Size } from "#src/core/design/geometry/box.ts";
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
-import { countOverlaps } from "#src/core/design/layout/place-notes.ts";
+import { segmentBoxes, countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { findFlaws } from "./find-flaws.ts";
@@ -110,7 +103,7 @@ function scoreRoutes(scene: Scene): { readonly crossings: number; readonly cost:
   const { design, obstacles } = scene;
   const routes = routeScene(scene, catalog);
   const paths = [...routes.values()].map(({ points }) => points);
-  const lines = paths.flatMap(segmentsAlong).map((segment) => boxBetween(...segment));
+  const lines = paths.flatMap(segmentBoxes);
   const upright = lines.filter(({ width }) => width === 0);
   // Merged connections cross at the same point, which counts once.
   const crossings = new Set(
