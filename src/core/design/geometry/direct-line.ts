@@ -84,11 +84,15 @@ export function directLine({ edge, source, target }: SidedEdge, lane: number): D
   const chord: LineSegment = hasSpace ? [start, end] : [from, to];
   if (edge.line === "straight") return { points: chord, label: midpointOf(...chord), chord };
 
+  if (isPinned && edge.bend === undefined) {
+    // Pinned sides already shape the curve.
+    const { label } = curve(chord, sourceSide, targetSide);
+    return { ...curve(chord, sourceSide, targetSide, moveAlong(label, right, lane * spacing)), chord };
+  }
   const bend = edge.bend ?? defaultBend(chord, lane);
   const middle = moveAlong(midpointOf(...chord), rightOf(chord), bend);
-  const aim = moveAlong(middle, rightOf(chord), bend);
-  // Pinned sides already shape the curve.
-  if (isPinned && edge.bend === undefined && lane === 0) return { ...curve(chord, sourceSide, targetSide), chord };
+  // The ends move less than the middle, or a short curve would flatten.
+  const aim = midpointOf(midpointOf(...chord), middle);
   return { ...curve(hasSpace ? [startToward(aim), endToward(aim)] : chord, sourceSide, targetSide, middle), chord };
 }
 

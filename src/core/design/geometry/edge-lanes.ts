@@ -38,8 +38,7 @@ export function separateLanes(routes: readonly DraftRoute[], obstacles: Obstacle
       moveSegment(segment, axis, positionAwayFromBoxes(segment, axis));
     }
     const turns = findMovableSegments(routes, axis, maxShift.past);
-    for (const segment of turns) confine(segment, axis, obstacles);
-    for (const [segment, at] of separateTurns(turns)) moveSegment(segment, axis, at);
+    for (const [segment, at] of separateTurns(turns, axis, obstacles)) moveSegment(segment, axis, at);
   }
   for (let pass = 0; pass < passes; pass++) {
     for (const axis of axes) {

@@ -2,7 +2,6 @@ import { getOrCreate, groupBy, maxBy, unique } from "#src/core/util/collections.
 import { required } from "#src/core/util/required.ts";
 import type { Position } from "../document.ts";
 import type { LineStyle, Shape, Side } from "../style/style.ts";
-import { arrowSize, shortenEnd } from "./arrow-heads.ts";
 import type { Box, LineSegment } from "./box.ts";
 import { centerOf, manhattanDistance, midpointOf, segmentsAlong, zeroPoint } from "./box.ts";
 import { directLine, outlinePoint } from "./direct-line.ts";
@@ -14,6 +13,7 @@ import {
   type EdgePorts,
   edgePorts,
   exitAxisOf,
+  offsetOf,
   outward,
   type SidedEdge,
   type StrokeStyle,
@@ -58,7 +58,9 @@ export function routeEdges(
   const all = assignSides(boxes, edges);
   const elbows = withBypasses(all.filter(isElbow), obstacles);
   const trunks = findTrunks(elbows);
-  const drafts = draftElbows(elbows, trunks, obstacles);
+  // A level line takes the middle of its sides, so elbow lines must attach beside it.
+  const level = all.filter((sided) => !isElbow(sided) && offsetOf(sided) === 0);
+  const drafts = draftElbows(elbows, trunks, edgePorts([...level, ...elbows], trunks), obstacles);
   if (!isPreview) separateLanes([...drafts.values()], obstacles);
   for (const { edge, source, target, from, to } of elbows) {
     const { points } = required(drafts.get(edge.id), "a route");
@@ -107,9 +109,9 @@ function extendToOutline(points: Position[], index: number, box: Box, side: Side
 function draftElbows(
   sided: readonly SidedEdge[],
   trunks: ReadonlyMap<string, Trunk>,
+  ports: ReadonlyMap<string, EdgePorts>,
   obstacles: Obstacles,
 ): ReadonlyMap<string, DraftRoute> {
-  const ports = edgePorts(sided, trunks);
   const trunkDistances = new Map<Trunk, number>();
   const routeOnTrunk = (trunk: Trunk, { source, target, from, to }: SidedEdge, endpoints: EdgePorts) => {
     const [near, far, side] =
@@ -156,11 +158,6 @@ function loopAround(box: Box, start: Position, end: Position): readonly Position
 function longestSegmentMidpoint(points: readonly Position[]): Position {
   const longest = maxBy(segmentsAlong(points), (segment) => manhattanDistance(...segment));
   return longest === undefined ? (points[0] ?? zeroPoint) : midpointOf(...longest);
-}
-
-/** SVG path of an edge's line, up to its arrowhead. It starts at the trunk, so that overlapping dashes are in step. */
-export function linePath(points: readonly Position[], sharedEnd: EdgeEnd | undefined): string {
-  return roundedPath(fromSharedEnd(shortenEnd(points, arrowSize.head - 1), sharedEnd));
 }
 
 /** SVG path of a route with corners rounded by at most `radius`. */

@@ -6,7 +6,8 @@ import { range } from "#tests/support/sample-size.ts";
 import { nodeSize } from "../node-sizes.ts";
 import type { Box } from "./box.ts";
 import type { EdgeEnds, StrokeStyle } from "./edge-ports.ts";
-import { linePath, routeEdges } from "./edge-routing.ts";
+import { roundedPath, routeEdges } from "./edge-routing.ts";
+import { fromSharedEnd } from "./edge-trunks.ts";
 import { placeLabels } from "./place-labels.ts";
 
 const gap = 60;
@@ -35,7 +36,9 @@ test.each(["source", "target"] as const)(
     const edges = range(20).map((row) => (end === "source" ? edge("hub", `n${row}`) : edge(`n${row}`, "hub")));
     const routes = [...routeEdges(boxes, edges).values()];
     expect(unique(routes.flatMap(({ points }) => points.slice(1, -1).map(({ x }) => x)))).toHaveLength(1);
-    expect(unique(routes.map(({ points, sharedEnd }) => linePath(points, sharedEnd).split("L")[0]))).toHaveLength(1);
+    expect(
+      unique(routes.map(({ points, sharedEnd }) => roundedPath(fromSharedEnd(points, sharedEnd)).split("L")[0])),
+    ).toHaveLength(1);
   },
 );
 

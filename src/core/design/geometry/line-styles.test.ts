@@ -106,3 +106,13 @@ test.each([{ color: "red" }, { dash: "dotted" }, { weight: "thick" }, { heads: "
     expect(routes.map(({ sharedEnd }) => sharedEnd)).toEqual(["source", "source", undefined]);
   },
 );
+
+test("a short curve bows toward its bend", () => {
+  const { points, label } = lineRoute(card(0, 0), card(240, 0), { line: "curved", bend: 10 });
+  expect(label.y - at(points, 0).y).toBeGreaterThan(5);
+});
+
+test("an elbow line attaches beside a straight one", () => {
+  const routes = route({ a: card(0, 0), b: card(400, 0), c: card(400, 200) }, [{ target: "c" }, { line: "straight" }]);
+  expect(routes.map(({ points }) => at(points, 0).y)).toEqual([56, 38]);
+});

@@ -122,7 +122,7 @@ function trunkKey({ id, end }: Trunk, points: readonly Position[], point: number
   let key: string | number = id;
   const step = end === "source" ? -1 : 1;
   for (let index = end === "source" ? point : point + 1; index > 0 && index < points.length - 1; index += step)
-    key += ` ${points[index]?.x} ${points[index]?.y}`;
+    key = `${key} ${points[index]?.x} ${points[index]?.y}`;
   return key;
 }
 

@@ -11,6 +11,7 @@ interface Indexes {
 /** The boxes that edges avoid. */
 export interface Obstacles extends Indexes {
   readonly groups: readonly Box[];
+  readonly groupSides: Indexes["sides"];
   /** The borders and titles of the groups, as lines. Edges cross as few as they can. Undefined without groups. */
   readonly borders: Indexes | undefined;
 }
@@ -29,7 +30,7 @@ export function obstaclesOf(boxes: readonly Box[], groups: readonly Box[] = []):
     { x: x + title.x, y: y + title.y, width: title.width, height: 0 },
   ]);
   const borders = groups.length === 0 ? undefined : indexesOf([...vertical, ...horizontal], vertical, horizontal);
-  return { ...indexesOf(boxes), groups, borders };
+  return { ...indexesOf(boxes), groups, groupSides: indexesOf(groups).sides, borders };
 }
 
 function indexesOf(boxes: readonly Box[], alongX = boxes, alongY = boxes): Indexes {

@@ -122,7 +122,7 @@ export function removeCollinearPoints(points: readonly Position[]): Position[] {
 
 /** @param ends The boxes that the view's queries ignore. */
 function viewFrom(from: Side, obstacles: Obstacles, source: Box, target: Box, ends = [source, target]): RoutingView {
-  const { count, sides } = obstacles;
+  const { count, sides, groupSides } = obstacles;
   const borders = manhattanDistance(source, target) <= maxDistanceForBorders ? obstacles.borders : undefined;
   const crossedGroups = once(() => groupsBetween(obstacles, source, target));
   const direction = from === "right" || from === "bottom" ? 1 : -1;
@@ -166,10 +166,9 @@ function viewFrom(from: Side, obstacles: Obstacles, source: Box, target: Box, en
         within: transformSpan(within),
         maxCount,
       };
-      const found = [
-        ...sides[canvasAxis].findAdjacent(query),
-        ...(borders?.sides[canvasAxis].findAdjacent(query) ?? []),
-      ];
+      // A turn can be on either side of a border, but a detour goes around the whole group.
+      const beside = borders && (isAcross ? borders.sides : groupSides);
+      const found = [...sides[canvasAxis].findAdjacent(query), ...(beside?.[canvasAxis].findAdjacent(query) ?? [])];
       return nearest(
         found.map((coordinate) => direction * coordinate),
         near,

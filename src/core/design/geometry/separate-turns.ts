@@ -1,5 +1,7 @@
 import { appendTo } from "#src/core/util/collections.ts";
-import { isSameRoute, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
+import type { Axis } from "./box-sides.ts";
+import type { Obstacles } from "./obstacles.ts";
+import { confine, isSameRoute, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
 
 /** A perpendicular segment attached to one end of a movable segment. */
 interface Arm {
@@ -14,7 +16,11 @@ interface Arm {
  * Separates edges that overlap because one turns onto a line before the other turns off it. Returns new positions for
  * those turns, if there is space.
  */
-export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<MovableSegment, number> {
+export function separateTurns(
+  segments: readonly MovableSegment[],
+  axis: Axis,
+  obstacles: Obstacles,
+): ReadonlyMap<MovableSegment, number> {
   const strips = new Map<number, Arm[]>();
   for (const segment of segments) {
     if (segment.isPinned) continue;
@@ -37,6 +43,8 @@ export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<
         if (one.direction === other.direction || Math.abs(one.position - other.position) >= overlapTolerance) continue;
         const [outgoing, incoming] = one.direction === 1 ? [one.segment, other.segment] : [other.segment, one.segment];
         if (isSameRoute(outgoing, incoming) || positions.has(outgoing) || positions.has(incoming)) continue;
+        confine(outgoing, axis, obstacles);
+        confine(incoming, axis, obstacles);
         swapTurns(outgoing, incoming, positions);
       }
     }
