@@ -23,6 +23,8 @@ const maxSteps = 10;
 export function StepWaterfall({ journeyId, name }: { readonly journeyId: string; readonly name: string }) {
   const flow = useSession(({ report }) => findById(report?.journeys, journeyId)?.flow);
   const isSaturated = useSession(({ report }) => findById(report?.journeys, journeyId)?.saturated);
+  // The diagram's own step numbers can differ from these.
+  const isNumbered = useSession(({ design }) => design.journeys.get(journeyId)?.numbered === true);
   const [isExpanded, setIsExpanded] = useState(false);
   const [outlined, setOutlined] = useState<readonly string[]>();
   useOutline(outlined);
@@ -32,13 +34,17 @@ export function StepWaterfall({ journeyId, name }: { readonly journeyId: string;
   const isCapped = !isExpanded && steps.length > maxSteps + 1;
   const shown = isCapped ? steps.filter((step, index) => index < maxSteps || step === slowest) : steps;
   const parallelNote = shown.some(({ hiddenMs }) => hiddenMs !== null) ? "Steps in ( ) run in parallel." : "";
-  const notes = `${describeAlternatives(steps)} ${parallelNote}`.trim();
+  const notes = `${isNumbered ? "" : describeAlternatives(steps)} ${parallelNote}`.trim();
   return (
     <div className={styles["waterfall"]}>
       <ol aria-label={`Steps of ${name}`} onPointerLeave={() => setOutlined(undefined)}>
         {shown.map((step) => (
           <li key={step.nodeId} onPointerEnter={() => setOutlined([step.nodeId])}>
-            <StepRow step={step} totalMs={meanMs ?? 0} isSlowest={step === slowest && steps.length > 1} />
+            <StepRow
+              step={isNumbered ? { ...step, label: "" } : step}
+              totalMs={meanMs ?? 0}
+              isSlowest={step === slowest && steps.length > 1}
+            />
           </li>
         ))}
       </ol>
