@@ -27,6 +27,11 @@ test.each(detailLevels)("shows the icon for every name or for none at level %s",
   expect(tileOf("Application Load Balancer")).toEqual(tileOf("API"));
 });
 
+test("keeps a client's rate below its description", () => {
+  const client = { name: "Fans", description: "Web", subtitle: "90 req/s", isSource: true };
+  expect(layoutCard(client, { width: 194, height: 76 }, { ...sketch, isSketch: false }).caption).toBe("90 req/s");
+});
+
 const sizes = [120, 194, 400].flatMap((width) =>
   [0, 40, 300].map((extra) => ({ width, height: cardHeightFor(description, width) + extra })),
 );

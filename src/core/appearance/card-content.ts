@@ -66,7 +66,7 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
   const isStandard = extraHeight === 0 && description.length === 0;
   const [caption, lastLine] = layoutCaption(card, name, options, {
     width: isStacked ? space.width : width - 49,
-    ...(!isStandard && { hasLine: usedHeight + captionHeight <= space.height }),
+    ...(!isStandard && { hasLine: usedHeight + captionHeight <= (card.isSource ? height - tileHeight : space.height) }),
   });
   const textHeight = usedHeight + (caption === "" ? 0 : captionHeight);
   const headerHeight = cardScales[level].headerHeight + extraHeight + (hasMetricText(level) ? 7 : 2);

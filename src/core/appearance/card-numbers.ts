@@ -52,7 +52,9 @@ export function fitRow(
   if (level === "whole" && fits(rate)) return [rate, status];
   const shortRate = rate && { value: rate.value + rate.label.replace(/^\w+/, ""), label: "" };
   if (status === null || (hasMetricText(level) && fits(shortRate))) return [shortRate, status];
-  if (status.label === "util" || status.label === "") return [shortRate, { ...status, prefix: "", label: "" }];
+  const isNarrow = cardWidth < 7.4 * fontSize;
+  if (status.label === "util" || status.label === "")
+    return [isNarrow ? null : shortRate, { ...status, prefix: "", label: "" }];
   return status.state === undefined ? [shortRate, null] : [null, status];
 }
 

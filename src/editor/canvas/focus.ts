@@ -8,13 +8,14 @@ function itemElement(id: string): Element | null {
   );
 }
 
-/** Focuses a node or an edge after it mounts, unless a keystroke has opened a picker in the meantime. */
+/** Focuses a node or an edge after it mounts, unless a picker or an inline editor has opened in the meantime. */
 export function focusItem(id: string): void {
   let tries = 0;
   const focused = document.activeElement;
   const attempt = () => {
     const { activeElement } = document;
     if (activeElement !== focused && activeElement?.matches("input[role=combobox]")) return;
+    if (activeElement?.matches("input, textarea") && itemIdAt(activeElement) === id) return;
     const element = itemElement(id);
     if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });
     else if (tries++ < 30) requestAnimationFrame(attempt);

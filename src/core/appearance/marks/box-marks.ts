@@ -59,6 +59,8 @@ interface ContainerContext {
   readonly lineWidth: number;
 }
 
+const washOpacities = { 1: 0, 2: 0.25, 3: 0.35 } as const;
+
 /** Such a container gets a paler fill, so that nested colors stay light and distinct. */
 export function hasInnerContainer(design: Design, id: string, isContainer: IsContainer): boolean {
   return childrenOf(design, id).some(({ kind }) => isContainer(kind));
@@ -75,7 +77,7 @@ export function containerAppearance(
   const swatch = highlight && swatchOf(highlight, palette);
   const paint = swatch
     ? { fill: swatch.fill, fillOpacity: isOuter ? 0.25 : 0.6, strokeOpacity: 0.6 }
-    : { fill: palette.panel, fillOpacity: isOutline ? 0 : 0.35 };
+    : { fill: palette.panel, fillOpacity: washOpacities[kind?.wash ?? 3] };
   const line = border(swatch?.ink ?? palette.containerLine, lineWidth, dash);
   return {
     body: mark("rect", { ...box, rx: 16, ...paint, ...line }),

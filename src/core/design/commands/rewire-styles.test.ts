@@ -10,7 +10,7 @@ const edge = { ...plain, sourceSide: "top", targetSide: "left", bend: 30, labelA
 const start = withRecord(design("api -> db", "api -> cache"), "edges", edge);
 const edgeOf = (outcome: CommandResult, id = "e1") => outcome.ok && outcome.value.edges.get(id);
 
-test("reversing leaves the line and its label in place", () => {
+test("reversing keeps the curve and its label where they are", () => {
   const swapped = { source: "db", target: "api", sourceSide: "left", targetSide: "top", bend: -30, labelAt: 0.7 };
   expect(edgeOf(reverseEdge(start, { id: "e1", kinds }))).toEqual({ ...plain, ...swapped });
 });

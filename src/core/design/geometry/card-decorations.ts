@@ -54,12 +54,15 @@ export function endBeforeCard(
   const tip = tipOf(points);
   if (tip === null || card === undefined) return points;
   const contact = { x: tip.x - arrowRadius, y: tip.y - 1, width: 2 * arrowRadius, height: 2 };
+  const radians = (tip.degrees * Math.PI) / 180;
+  const [dx, dy] = [Math.cos(radians), Math.sin(radians)];
   const depths = decorationBoxes(card, decorations)
     .filter((box) => overlaps(box, contact))
     .map((box) => {
-      if (tip.degrees === 90) return tip.y - box.y;
-      if (tip.degrees === -90) return box.y + box.height - tip.y;
-      return tip.degrees === 0 ? 0 : box.x + box.width - tip.x;
+      // The distances back to the sides through which the line can enter the box.
+      const left = tip.x - box.x - (dx < 0 ? box.width : 0);
+      const top = tip.y - box.y - (dy < 0 ? box.height : 0);
+      return tip.degrees === 0 ? 0 : Math.min(Math.abs(left / dx), Math.abs(top / dy));
     });
   return shortenEnd(points, arrowGap + Math.max(0, ...depths));
 }

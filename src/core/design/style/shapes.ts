@@ -1,6 +1,5 @@
 import { definedFields, getOrCreate, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
-import { centerOf, topLeftOf } from "../geometry/box.ts";
 import { userSettings } from "../guesses.ts";
 import { nodeSize } from "../node-sizes.ts";
 import { withoutBrokenCalls } from "../route.ts";
@@ -52,7 +51,10 @@ export function settleShapes(design: Design, plainBoxId?: string): Design {
 function asComponent(node: DesignNode): DesignNode {
   const { shape: _shape, textSize: _textSize, align: _align, dash: _dash, size: before = nodeSize, ...rest } = node;
   const size = { width: Math.max(before.width, nodeSize.width), height: Math.max(before.height, nodeSize.height) };
-  const position = node.position && topLeftOf(centerOf({ ...node.position, ...before }), size);
+  const position = node.position && {
+    x: node.position.x - (size.width - before.width) / 2,
+    y: node.position.y - (size.height - before.height) / 2,
+  };
   return { guessed: {}, ...rest, size, ...definedFields({ position }) };
 }
 

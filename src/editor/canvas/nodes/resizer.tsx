@@ -3,12 +3,12 @@ import { type ReactElement, useCallback } from "react";
 import type { Annotation, DesignNode } from "#src/core/design/document.ts";
 import { roundPoint } from "#src/core/design/geometry/box.ts";
 import { minSizeOf, resizeItem } from "#src/core/editing/drawing/resize-item.ts";
-import { describeItems } from "#src/editor/session/describe-items.ts";
+import { gridStep } from "../alignment.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isCard } from "../canvas-store.ts";
 import styles from "./resizer.module.css";
-import { resizeBlocker } from "./size-actions.ts";
+import { resizeBlocker, resizeLabel } from "./size-actions.ts";
 
 interface ResizerProps {
   readonly record: DesignNode | Annotation;
@@ -25,15 +25,15 @@ function Handles({ record }: ResizerProps): ReactElement {
   const { canvas, session } = useCanvasTools();
   const { id } = record;
   const isShiftHeld = useKeyPress("Shift", keyOptions);
+  const step = "kind" in record && !isCard(record) ? gridStep : 1;
   // A new callback would end a touch gesture.
   const commit = useCallback<OnResizeEnd>(
     (_event, bounds) => {
-      const size = { width: Math.round(bounds.width), height: Math.round(bounds.height) };
-      const label = `Resize ${describeItems(session.store.getState().design, [id])}`;
-      session.runOrNotify(label, resizeItem, { id, size, position: roundPoint(bounds) });
+      const size = { width: Math.round(bounds.width / step) * step, height: Math.round(bounds.height / step) * step };
+      session.runOrNotify(resizeLabel(session, id), resizeItem, { id, size, position: roundPoint(bounds) });
       canvas.sync();
     },
-    [canvas, session, id],
+    [canvas, session, id, step],
   );
   const { width, height } = minSizeOf(record);
   return (

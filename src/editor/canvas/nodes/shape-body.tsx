@@ -1,3 +1,4 @@
+import { plainText } from "#src/core/design/text/markdown.ts";
 import type { ReactElement } from "react";
 import { shapeMarks, shapeTextBox } from "#src/core/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/core/appearance/palette.ts";
@@ -23,7 +24,7 @@ export function ShapeBody({ node, width, height, editing }: ShapeBodyProps): Rea
   return (
     <>
       <span id={descriptionId(node.id)} hidden>
-        {joinNonEmpty([node.name, node.shape, node.description], ", ")}
+        {joinNonEmpty([node.name && plainText(node.name), node.shape, node.description], ", ")}
       </span>
       <svg className={styles["marks"]} aria-hidden="true">
         <Marks marks={editing ? marks.slice(0, 1) : marks} />

@@ -1,9 +1,10 @@
+import { annotationLabels } from "#src/core/design/annotations.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { resizeItem } from "#src/core/editing/drawing/resize-item.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { selectedCaller } from "#src/editor/shared/components/node-creation.ts";
@@ -28,6 +29,12 @@ export function resizeBlocker(session: Session): string | null {
   return isFixed ? "This item can't be resized." : null;
 }
 
+export function resizeLabel(session: Session, id: string): string {
+  const { design } = session.store.getState();
+  const annotation = design.annotations.get(id);
+  return `Resize ${annotation ? annotationLabels[annotation.type] : nodeName(design, id)}`;
+}
+
 function selectedId(session: Session): string {
   const [id = ""] = session.store.getState().selectedNodes;
   return id;
@@ -47,7 +54,7 @@ export function resizeByKey({ session, canvas }: CanvasTools, direction: Directi
   const isImage = design.annotations.get(id)?.type === "image";
   const step = isImage ? { x: x + y, y: ((x + y) * height) / width } : { x, y };
   const size = { width: width + step.x * gridStep, height: height + step.y * gridStep };
-  session.runOrNotify(`Resize ${describeItems(design, [id])}`, resizeItem, { id, size }, `resize ${id}`);
+  session.runOrNotify(resizeLabel(session, id), resizeItem, { id, size }, `resize ${id}`);
 }
 
 export function sizeActions(tools: CanvasTools): readonly Action[] {
