@@ -65,6 +65,22 @@ test("a design can be drawn, saved, imported, simulated, laid out, and exported"
     await user.expectCount(card(/^Mailer/), 2);
   });
 
+  await step("a shape is drawn, named in Markdown, and colored", async () => {
+    await user.runCommand("Add diamond");
+    await user.find(["svg[data-tool]"]);
+    await user.drag({ x: 130, y: 130 }, { x: 290, y: 230 });
+    await user.find([".react-flow__node textarea:focus"]);
+    await user.type("**Paid**");
+    await driver.press("Escape");
+    await user.click(button(/^Red$/));
+    const readPaint = () =>
+      [...document.querySelectorAll(".react-flow__node.selected :is(path, text, tspan)")].flatMap((element) => {
+        const { fill, fontWeight } = getComputedStyle(element);
+        return [fill, `${element.textContent} ${fontWeight}`];
+      });
+    await expect.poll(() => driver.run(readPaint)).toEqual(expect.arrayContaining(["rgb(253, 228, 230)", "Paid 600"]));
+  });
+
   await step("quick add draws a sketch", async () => {
     await driver.press("/");
     await user.type("staff 20/s -> billing api x2 -> mysql");

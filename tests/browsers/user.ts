@@ -73,7 +73,7 @@ export class User {
     await this.driver.up();
   }
 
-  async drag(source: Target, to: Position, beforeDrop?: () => Promise<unknown>): Promise<void> {
+  async drag(source: Target | Position, to: Position, beforeDrop?: () => Promise<unknown>): Promise<void> {
     const from = await this.hover(source);
     await this.driver.down();
     for (const fraction of [0.1, 0.5, 1])

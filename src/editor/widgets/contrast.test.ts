@@ -86,7 +86,7 @@ test.each(["light", "dark"] as const)(
     const tokens = tokensIn(theme, tokensCss);
     const [canvas = "", ink = ""] = [tokens.get("--canvas"), tokens.get("--ink")];
     const colors = [...cssIn(theme, colorsCss).matchAll(/--colour-wash: (#\w+);\s*--colour-ink: (#\w+);/g)];
-    expect(colors).toHaveLength(4);
+    expect(colors).toHaveLength(8);
     for (const [, wash = "", colorInk = ""] of colors) {
       expect(contrast(ink, wash)).toBeGreaterThanOrEqual(4.5);
       expect(contrast(colorInk, wash)).toBeGreaterThanOrEqual(4.5);

@@ -2,13 +2,12 @@ import { catalog } from "#library/catalog.ts";
 import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { annotationPadding } from "#src/core/design/geometry/annotation-text.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { type CardDecorations, decorationBoxes, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { titleBox, titleSizes, withBadge } from "#src/core/design/geometry/container-title.ts";
-import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { textFonts } from "#src/core/design/geometry/layout-text.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
@@ -44,7 +43,7 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   // A compact card has the same font size as a container title.
   const fontSize = titleSizes[size];
   const plain = size === "whole" ? noDecorations : { ...noDecorations, compactFontSize: fontSize };
-  const routes = routeEdges(scene.obstacles, styledEdges(design, catalog));
+  const routes = routeScene(scene, catalog);
   const lines = new Map([...routes].map(([id, { points }]) => [id, points]));
   const elements: LayoutElement[] = [
     ...[...scene.obstacles].map(
