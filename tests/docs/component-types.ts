@@ -20,7 +20,7 @@ function formatDefault({ defaultValue, source }: SettingField): string {
 function formatLabel({ title, choices, unit }: SettingField): string {
   if (choices !== undefined)
     return `${title}: ${choices
-      .map(({ value }) => inlineCode(value))
+      .map(({ value }) => inlineCode(value || '""'))
       .sort()
       .join(", ")}`;
   return unit === "count" || title.includes(unit) ? title : `${title} (${unit})`;

@@ -32,6 +32,7 @@ test.each(pages.filter((page) => !["shortcuts.md", "real-software.md"].includes(
 const pagesByTask: Readonly<Record<string, readonly string[]>> = {
   Design: [
     "getting-started",
+    "drawing",
     "text-syntax",
     "importing",
     "inference",
