@@ -202,7 +202,16 @@ export function drawDiagram(
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
   ];
-  const edgeContext = { routes, cards: scene.nodeBoxes, decorationsOf, obstacles, palette: backdrop, zoom, textScale };
+  const edgeContext = {
+    routes,
+    cards: scene.nodeBoxes,
+    containers: scene.containers,
+    decorationsOf,
+    obstacles,
+    palette: backdrop,
+    zoom,
+    textScale,
+  };
   const { below, above, labels, boxes: edgeBoxes, omittedLabels } = drawEdges(edges, edgeContext);
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card, severity, step, rows } = drawn;

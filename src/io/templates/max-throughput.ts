@@ -36,6 +36,7 @@ export const maxThroughputByTemplate: Readonly<Record<string, number>> = {
   "vector-search": 640,
   "high-traffic-web": 56000,
   "three-tier-vpc": 5900,
+  "aws-two-zones": 13000,
   "auto-scaling": 7900,
   "microservices-platform": 11000,
   "rpc-services": 7800,
