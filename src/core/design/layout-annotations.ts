@@ -72,8 +72,10 @@ export function withAnnotationsMoved(before: Design, after: Design, isContainer:
     if (locked || pinnedTo !== undefined) continue;
     const wanted = wantedBoxOf(annotation, box);
     const shift = offsetBetween(newBoxOf(id), wanted);
-    const isMark =
-      type === "freehand" || (type === "text" && countOverlaps(expandBox(box, spotGap / 2), [...cards.values()]) === 1);
+    // One line of text fits between any two rows, so it keeps its exact offset.
+    const isCaption = type === "text" && box.height <= markDistance;
+    const touchesCard = countOverlaps(expandBox(box, spotGap / 2), [...cards.values()]) === 1;
+    const isMark = type === "freehand" || (isCaption && touchesCard);
     if (isMark) marks.set(id, translate(annotation.position ?? zeroPoint, shift));
     const isAffected = shift.x !== 0 || shift.y !== 0 || countOverlaps(wanted, movedBoxes) > 0;
     if (!isMark && isMovableNote(annotation) && isAffected) notes.set(id, wanted);

@@ -1,5 +1,6 @@
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { createRequire } from "node:module";
-import { kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import { applyLayout, computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
@@ -23,7 +24,8 @@ export async function autoLayout(
   direction: FlowDirection = drawnDirectionOf(design),
 ): Promise<Design> {
   const { signal } = new AbortController();
-  const placement = await computeAutoLayout(design, new Set(selected), kindDirectory.isContainer, (subgraph) =>
+  const shown = withLiveTables(design, catalog);
+  const placement = await computeAutoLayout(shown, new Set(selected), kindDirectory.isContainer, (subgraph) =>
     engine.layout(subgraph, { area, direction, signal, onProgress: () => {} }),
   );
   if (placement === null) return design;

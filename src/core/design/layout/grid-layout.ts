@@ -59,8 +59,8 @@ export function gridLayout(design: Design, options: GridOptions): Placement {
     const isDrawn =
       drawn !== null && (direction !== undefined || annealCells(graph, drawn, drawingFrame, effortFor(graph)));
     const sets = isDrawn ? [graph] : connectedSets(graph);
-    const blocks = sets.map((part) => {
-      const set = direction ? { ...part, twins: findTwins(part), chains: findChains(part) } : part;
+    const blocks = sets.map((subgraph) => {
+      const set = direction ? { ...subgraph, twins: findTwins(subgraph), chains: findChains(subgraph) } : subgraph;
       if (!isDrawn) assignFlowCells(set, frameFor(set, target, zoom), effortFor(set), direction);
       return gridBoxes(set, sizing);
     });
