@@ -1,3 +1,4 @@
+import { attachedIdsOf } from "./layout/place-notes.ts";
 import { groupBy, indexById, lookUpAll, mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { omit } from "./commands/command-result.ts";
@@ -12,7 +13,7 @@ import type { IsContainer } from "./kind-directory.ts";
 import { findClearSpot } from "./layout/find-clear-spot.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { countOverlaps } from "./layout/count-overlaps.ts";
-import { attachedIdsOf, withAnnotationsMoved } from "./layout-annotations.ts";
+import { withAnnotationsMoved } from "./layout-annotations.ts";
 import { subtreesOf } from "./layout/placement-draft.ts";
 import { growContainers } from "./place-new-nodes.ts";
 import { placementBetween, withPlacements } from "./placements.ts";

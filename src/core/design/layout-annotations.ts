@@ -20,7 +20,7 @@ import {
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import { spotGap } from "./layout/find-clear-spot.ts";
-import { isMovableNote, placeNotes } from "./layout/place-notes.ts";
+import { isMovableNote, linkedIdsOf, placeNotes } from "./layout/place-notes.ts";
 import { rowGap } from "./node-sizes.ts";
 import { withPlacements } from "./placements.ts";
 import { positionIn } from "./queries.ts";
@@ -32,11 +32,6 @@ const markDistance = 28;
 /** The space between a frame and its contents, in canvas units. The top has twice as much, for the frame's title. */
 const framePadding = 24;
 
-/** Returns the items that an arrow is attached to. */
-export function attachedIdsOf({ ends = [] }: Annotation): readonly string[] {
-  return ends.flatMap((end) => ("at" in end ? end.at : []));
-}
-
 /**
  * Extends a layout of nodes to the annotations that aren't pinned. Each follows the component that it's about, or stays
  * on its side of the diagram. Frames are refitted around their contents.
@@ -46,12 +41,11 @@ export function withAnnotationsMoved(before: Design, after: Design, isContainer:
   const boundsIn = (boxes: Boxes): Box => boundingBoxOf(lookUpAll(boxes, [...before.nodes.keys()]));
   const [oldBounds, newBounds] = [boundsIn(oldBoxes), boundsIn(newBoxes)];
   const { nodeBoxes: cards, annotations } = sceneOf(before, isContainer);
-  const arrows = [...before.annotations.values()].map(attachedIdsOf);
   const movedBoxes = [...newBoxes].flatMap(([id, box]) => (sameJson(box, oldBoxes.get(id)) ? [] : box));
   const newBoxOf = (id: string): Box => required(newBoxes.get(id), "a box");
 
   function wantedBoxOf({ id, type }: Annotation, box: Box): Box {
-    const linked = arrows.filter((ends) => ends.includes(id)).flat();
+    const linked = linkedIdsOf(before, id);
     const isTitle = type === "text" && linked.length === 0 && box.y + markDistance < oldBounds.y;
     const [subject, card] = [...cards].find(([other]) => linked.includes(other)) ??
       minBy(cards, ([, other]) => distanceBetween(centerOf(box), centerOf(other))) ?? [id, box];

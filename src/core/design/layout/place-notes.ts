@@ -1,3 +1,4 @@
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
 import type { Annotation, Design, Position } from "../document.ts";
 import { type Box, boxBetween, containsBox, expandBox, overlaps } from "../geometry/box.ts";
@@ -10,13 +11,29 @@ import { anchorIdOf, positionIn } from "../queries.ts";
 import { findClearSpot } from "./find-clear-spot.ts";
 
 /** Penalties for a spot, as distances in canvas units. `growth` is per unit by which the diagram grows. */
-const costs = { line: 600, border: 400, hiddenLeader: 250, growth: { width: 1, height: 0.3 } } as const;
+const costs = {
+  line: 600,
+  border: 400,
+  aboveTitle: 600,
+  hiddenLeader: 250,
+  growth: { width: 1, height: 0.3 },
+} as const;
 /** Leaves space for a connection's label. */
 const lineClearance = 14;
 
 /** Returns true for the annotations that a layout can put anywhere: notes, text, tables, legends, and images. */
 export function isMovableNote({ type, locked }: Annotation): boolean {
   return !locked && ["note", "text", "image"].includes(type);
+}
+
+/** Returns the items that an arrow is attached to. */
+export function attachedIdsOf({ ends = [] }: Annotation): readonly string[] {
+  return ends.flatMap((end) => ("at" in end ? end.at : []));
+}
+
+/** Returns both ends of each arrow that's attached to an item. */
+export function linkedIdsOf({ annotations }: Design, id: string): readonly string[] {
+  return [...annotations.values()].map(attachedIdsOf).flatMap((ends) => (ends.includes(id) ? ends : []));
 }
 
 /** Moves each annotation to the nearest spot to its wanted box that's clear of cards, connections, and borders. */
@@ -35,7 +52,7 @@ export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isC
   for (const { annotation } of annotations) {
     const box = wanted.get(annotation.id);
     if (box === undefined) continue;
-    const subject = nodeBoxes.get(annotation.pinnedTo ?? "");
+    const [subject] = lookUpAll(nodeBoxes, [annotation.pinnedTo ?? "", ...linkedIdsOf(design, annotation.id)]);
     const bounds = boundingBoxOf([...solids, ...groups, subject ?? box]);
     const costOf = (spot: Box): number => {
       const { width, height } = boundingBoxOf([bounds, spot]);
@@ -43,6 +60,7 @@ export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isC
       return (
         costs.growth.width * width +
         costs.growth.height * height +
+        (!subject && spot.y < bounds.y ? costs.aboveTitle : 0) +
         costs.line * countOverlaps(spot, lines) +
         costs.border * groups.filter((group) => coversBorder(spot, group)).length +
         (leader ? costs.hiddenLeader * countOverlaps(boxBetween(...leader), solids) : 0)
