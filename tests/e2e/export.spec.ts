@@ -1,5 +1,5 @@
-import { readPdf } from "../slow/read-pdf.ts";
 import type { Page } from "@playwright/test";
+import { readPdf } from "../slow/read-pdf.ts";
 import { openJourney } from "./support/analysis-pane.ts";
 import {
   captureDownload,

@@ -1,8 +1,8 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type ArrowTip, arrowSize, type HeadShape, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
-import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
 import type { Style, StyleValue } from "#src/core/design/style/style.ts";
 import type { EdgeState } from "./edge-appearance.ts";

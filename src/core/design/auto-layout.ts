@@ -1,4 +1,3 @@
-import { attachedIdsOf } from "./layout/place-notes.ts";
 import { groupBy, indexById, lookUpAll, mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { omit } from "./commands/command-result.ts";
@@ -10,11 +9,12 @@ import { type Box, offsetBetween, roundPoint, translate, zeroPoint } from "./geo
 import { collapsedViewOf } from "./geometry/collapsed-view.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
+import { countOverlaps } from "./layout/count-overlaps.ts";
 import { findClearSpot } from "./layout/find-clear-spot.ts";
 import type { Placement } from "./layout/grid-layout.ts";
-import { countOverlaps } from "./layout/count-overlaps.ts";
-import { withAnnotationsMoved } from "./layout-annotations.ts";
+import { attachedIdsOf } from "./layout/place-notes.ts";
 import { subtreesOf } from "./layout/placement-draft.ts";
+import { withAnnotationsMoved } from "./layout-annotations.ts";
 import { growContainers } from "./place-new-nodes.ts";
 import { placementBetween, withPlacements } from "./placements.ts";
 import { absolutePosition, ancestorsOf } from "./queries.ts";

@@ -1,4 +1,3 @@
-import { countOverlaps } from "./layout/count-overlaps.ts";
 import { ascending, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -19,6 +18,7 @@ import {
 } from "./geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
+import { countOverlaps } from "./layout/count-overlaps.ts";
 import { spotGap } from "./layout/find-clear-spot.ts";
 import { isMovableNote, linkedIdsOf, placeNotes } from "./layout/place-notes.ts";
 import { rowGap } from "./node-sizes.ts";

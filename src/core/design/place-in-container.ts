@@ -1,9 +1,9 @@
-import { countOverlaps } from "./layout/count-overlaps.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
 import { type Box, boxAround, expandBox, overlaps, type Size, zeroPoint } from "./geometry/box.ts";
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import { countOverlaps } from "./layout/count-overlaps.ts";
 import { nodeSize, rowGap } from "./node-sizes.ts";
 import { approximateRoute, type Neighbor, type PlacementContext, placementCost } from "./placement-cost.ts";
 

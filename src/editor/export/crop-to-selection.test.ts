@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { defaultImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
-import { renderDiagramSvg } from "./export-files.ts";
 import { cropToSelection } from "./crop-to-selection.ts";
+import { renderDiagramSvg } from "./export-files.ts";
 
 const design = whiteboardDesign();
 const state = { design, report: reportOf(design), metricsVisibility: "auto" } as const;

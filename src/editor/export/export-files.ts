@@ -25,12 +25,12 @@ import { embedFont } from "#src/io/svg/embed-font.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
+import { cropToSelection } from "./crop-to-selection.ts";
 import { exportFileName, openSequence } from "./export-sequence.ts";
 import { printImage } from "./print-image.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
-import { cropToSelection } from "./crop-to-selection.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;

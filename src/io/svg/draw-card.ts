@@ -10,7 +10,7 @@ import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appea
 import type { NumberRow } from "#src/core/appearance/card-numbers.ts";
 import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { type DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";

@@ -19,7 +19,7 @@ import { type CardDecorations, decorationBoxes, noDecorations } from "#src/core/
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
-import { type LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";

@@ -1,7 +1,7 @@
 import { appendTo } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
-import type { Obstacles } from "./obstacles.ts";
 import { confine, isSameRoute, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
+import type { Obstacles } from "./obstacles.ts";
 
 /** A perpendicular segment attached to one end of a movable segment. */
 interface Arm {

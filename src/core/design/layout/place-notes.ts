@@ -1,5 +1,4 @@
 import { lookUpAll } from "#src/core/util/collections.ts";
-import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
 import type { Annotation, Design, Position } from "../document.ts";
 import { type Box, boxBetween, containsBox, expandBox, overlaps } from "../geometry/box.ts";
 import { routeEdges } from "../geometry/edge-routing.ts";
@@ -8,6 +7,7 @@ import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { withPlacements } from "../placements.ts";
 import { anchorIdOf, positionIn } from "../queries.ts";
+import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
 import { findClearSpot } from "./find-clear-spot.ts";
 
 /** Penalties for a spot, as distances in canvas units. `growth` is per unit by which the diagram grows. */

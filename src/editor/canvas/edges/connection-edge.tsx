@@ -45,8 +45,8 @@ import { EdgeLabels, StepDisc, shownLabel } from "./edge-labels.tsx";
 import { EdgeLine, lineProps } from "./edge-line.tsx";
 import { BendHandle, Handle, LabelHandle } from "./line-handles.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
-import { useVisiblePoints } from "./use-visible-points.ts";
 import { isBundled } from "./use-edge-bundling.ts";
+import { useVisiblePoints } from "./use-visible-points.ts";
 
 /** Renders a connection. By default, its dashes show the call mode, and its color the journey or a failing target. */
 export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected }: EdgeProps<FlowEdge>) {

@@ -19,8 +19,8 @@ import { isEdgeOffSlide, isUnchangedEdge } from "../edges/canvas-edge-appearance
 import styles from "../edges/edge.module.css";
 import { EdgeLabels, StepDisc, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, lineProps } from "../edges/edge-line.tsx";
-import { useVisiblePoints } from "../edges/use-visible-points.ts";
 import { useEdgeStateLookup } from "../edges/use-edge-state-lookup.ts";
+import { useVisiblePoints } from "../edges/use-visible-points.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { groupsHiding } from "./hidden-selection.ts";
 import { setGroupsCollapsed } from "./toggle-groups.ts";

@@ -1,10 +1,10 @@
-import { plainText } from "#src/core/design/text/markdown.ts";
 import type { ReactElement } from "react";
 import { shapeMarks, shapeTextBox } from "#src/core/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/core/appearance/palette.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
+import { plainText } from "#src/core/design/text/markdown.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Marks } from "../marks.tsx";
 import { descriptionId } from "../react-flow-nodes.ts";

@@ -8,10 +8,10 @@ import {
   expandBox,
   offsetBetween,
 } from "#src/core/design/geometry/box.ts";
+import { countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { findTwins } from "#src/core/design/layout/find-twins.ts";
 import { type GridItem, gridGraphsOf, isCard } from "#src/core/design/layout/grid-graph.ts";
 import { findChains } from "#src/core/design/layout/grid-preferences.ts";
-import { countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 

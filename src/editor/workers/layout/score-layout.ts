@@ -8,8 +8,8 @@ import { type Box, overlaps, routeLength, type Size } from "#src/core/design/geo
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { countOverlaps, segmentBoxes } from "#src/core/design/layout/count-overlaps.ts";
 import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
-import { segmentBoxes, countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { findFlaws } from "./find-flaws.ts";
