@@ -6,7 +6,7 @@ import { boundingBoxOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { PlacementDraft } from "./layout/placement-draft.ts";
-import { originIn } from "./layout/shown-size.ts";
+import { originIn } from "./geometry/shown-size.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport } from "./placement-cost.ts";
 import { ancestorsOf } from "./queries.ts";

@@ -3,7 +3,7 @@ import type { LeadFix } from "#src/core/advice/lead-fix.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
-import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";

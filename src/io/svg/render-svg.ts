@@ -162,7 +162,7 @@ export function drawDiagram(
   const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
   const kindOf = (id: string) => kindOfNode(scene.design, catalog, id);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
-  const { index, isSketch, fullReport, journey } = appearance;
+  const { isSketch, fullReport, journey } = appearance;
   const routes = routeScene(scene, catalog);
 
   const severityOf = (id: string): Severity | null =>

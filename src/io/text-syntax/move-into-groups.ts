@@ -5,7 +5,7 @@ import { withContainerPadding } from "#src/core/design/commands/update-containme
 import type { DesignNode } from "#src/core/design/document.ts";
 import { type Box, offsetBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { minContainerWidth } from "#src/core/design/layout/shown-size.ts";
+import { minContainerWidth } from "#src/core/design/geometry/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import { appendTo, lookUpAll } from "#src/core/util/collections.ts";

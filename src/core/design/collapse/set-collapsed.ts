@@ -5,7 +5,7 @@ import { annotationSize } from "../geometry/annotation-text.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import { zeroPoint } from "../geometry/box.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { shownSize } from "../layout/shown-size.ts";
+import { shownSize } from "../geometry/shown-size.ts";
 import { containerPadding, emptyContainerSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
 import { minCardMembers } from "./find-siblings.ts";

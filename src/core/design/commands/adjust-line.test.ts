@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { kindDirectory as kinds } from "#library/catalog.ts";
-import { design } from "#tests/support/design/sample-designs.ts";
+import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "../change.ts";
 import { changeScopeOf } from "../change-scope.ts";
 import { adjustLine } from "./adjust-line.ts";

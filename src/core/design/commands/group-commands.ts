@@ -7,7 +7,7 @@ import { annotationSize } from "../geometry/annotation-text.ts";
 import { roundPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { shownSize } from "../layout/shown-size.ts";
+import { shownSize } from "../geometry/shown-size.ts";
 import { ancestorsOf, anchorChainOf, canvasItem, positionIn } from "../queries.ts";
 import { applyIfValid, checkContainer, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
 import { withRecord } from "./edit-record.ts";

@@ -1,7 +1,7 @@
 import { ascending, definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { shownSize } from "../layout/shown-size.ts";
+import { shownSize } from "./shown-size.ts";
 import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";

@@ -17,7 +17,7 @@ function pairUp(firsts: readonly GridItem[], seconds: readonly GridItem[]): read
 }
 
 function sortedChildren({ children }: GridItem): readonly GridItem[] {
-  return children.toSorted((one, other) => signatureOf(one).localeCompare(signatureOf(other)));
+  return children.toSorted((one, other) => signatureOf(one).localeCompare(signatureOf(other), "en"));
 }
 
 function signatureOf(item: GridItem): string {

@@ -15,7 +15,7 @@ import {
   isOpenGroup,
   type Twins,
 } from "./grid-graph.ts";
-import { minContainerWidth, shownSize } from "./shown-size.ts";
+import { minContainerWidth, shownSize } from "../geometry/shown-size.ts";
 
 /** A distance before and after an item on one axis. */
 interface Margin {

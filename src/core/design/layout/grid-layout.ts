@@ -14,7 +14,7 @@ import { findChains, flowPreferences, sortInterchangeableCards } from "./grid-pr
 import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
 import { packBlocks } from "./pack-blocks.ts";
-import { originIn, sizeAround } from "./shown-size.ts";
+import { originIn, sizeAround } from "../geometry/shown-size.ts";
 
 /** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
 export type Placement = Required<Placements>;

@@ -6,7 +6,7 @@ import type { IsContainer } from "../kind-directory.ts";
 import { emptyContainerSize, rowGap } from "../node-sizes.ts";
 import { resolveOverlaps } from "../resolve-overlaps.ts";
 import { gridLayout } from "./grid-layout.ts";
-import { originIn, shownSize, sizeAround } from "./shown-size.ts";
+import { originIn, shownSize, sizeAround } from "../geometry/shown-size.ts";
 
 /** A placement that's built one container at a time, innermost first. */
 export class PlacementDraft {

@@ -87,7 +87,7 @@ export function StepDisc({ edge, route, step, isDimmed, isSelected }: StepDiscPr
 
 /** A connection's label, as `syncEdgeLabels` wrapped and placed it. */
 export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
-  const { edge, route, text, edges, isAlert, isDimmed } = props;
+  const { edge, text, edges, isAlert, isDimmed } = props;
   const { id } = edge;
   const placement = useCanvas((state) => shownLabel(state, id));
   const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;

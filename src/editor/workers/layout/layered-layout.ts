@@ -4,7 +4,7 @@ import type { Design, DesignNode, Position } from "#src/core/design/document.ts"
 import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
 import { endpointsInLayoutOrder, type FlowDirection } from "#src/core/design/layout/flow-direction.ts";
 import type { Placement } from "#src/core/design/layout/grid-layout.ts";
-import { minContainerWidth, shownSize } from "#src/core/design/layout/shown-size.ts";
+import { minContainerWidth, shownSize } from "#src/core/design/geometry/shown-size.ts";
 import { columnGap, containerPadding, nodeSize, rowGap } from "#src/core/design/node-sizes.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 

@@ -1,10 +1,10 @@
 import { maxOf } from "#src/core/util/collections.ts";
 import type { DesignNode, Position } from "../document.ts";
-import type { Box, Size } from "../geometry/box.ts";
-import { zeroPoint } from "../geometry/box.ts";
-import { collapsedSize } from "../geometry/collapsed-view.ts";
-import { titleIconWidth, titleInset, titleSizes } from "../geometry/container-title.ts";
-import { textWidth } from "../geometry/text-width.ts";
+import type { Box, Size } from "./box.ts";
+import { zeroPoint } from "./box.ts";
+import { collapsedSize } from "./collapsed-view.ts";
+import { titleIconWidth, titleInset, titleSizes } from "./container-title.ts";
+import { textWidth } from "./text-width.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 
