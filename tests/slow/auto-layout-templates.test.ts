@@ -3,7 +3,14 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import { boxBetween, centerOf, offsetBetween, overlaps, segmentsAlong } from "#src/core/design/geometry/box.ts";
+import {
+  boxBetween,
+  centerOf,
+  offsetBetween,
+  overlaps,
+  routeLength,
+  segmentsAlong,
+} from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
@@ -16,6 +23,7 @@ import { templates } from "#src/io/templates/templates.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { autoLayout, drawnDirectionOf } from "#tests/support/editor/auto-layout.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { foodWhiteboard } from "#tests/support/realistic/food-whiteboard.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 
 const { isContainer } = kindDirectory;
@@ -87,5 +95,27 @@ test.each([undefined, "right", "down"] as const)(
       ];
       expect(Math.hypot(Math.abs(inA.x) - Math.abs(inB.x), inA.y - inB.y)).toBeLessThanOrEqual(4);
     }
+  },
+);
+
+const wideArea = { width: 1330, height: 750 };
+
+test("a finished whiteboard keeps 85% of its zoom, although its zones differ", { timeout }, async () => {
+  const drawn = foodWhiteboard();
+  const after = await autoLayout(drawn, [], wideArea, "right");
+  expect(measure(after, "right").zoom / measure(drawn, "right").zoom).toBeGreaterThanOrEqual(0.85);
+});
+
+test.each(["right", "down"] as const)(
+  "a whiteboard has space for steps, and no annotation enters a group, with direction %s",
+  { timeout },
+  async (direction) => {
+    // An overlap forces a new arrangement.
+    const drawn = withPlacements(foodWhiteboard(), { positions: new Map([["cdn", { x: 200, y: -100 }]]) });
+    const scene = sceneOf(await autoLayout(drawn, [], wideArea, direction), isContainer);
+    const notes = scene.annotations.filter(({ annotation }) => annotation.type !== "arrow");
+    expect(notes.filter(({ box }) => scene.containers.some((group) => overlaps(box, group.box)))).toEqual([]);
+    const lengths = [...routeScene(scene, catalog).values()].map(({ points }) => routeLength(points));
+    expect(Math.min(...lengths)).toBeGreaterThanOrEqual(50);
   },
 );

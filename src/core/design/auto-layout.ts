@@ -38,7 +38,8 @@ export async function computeAutoLayout(
   }
   const { positions, sizes } = placementBetween(design, current);
   if (positions.size + sizes.size === 0) return null;
-  return placementBetween(design, withAnnotationsMoved(design, current, isContainer));
+  const edges = mapValues(current.edges, unpinned);
+  return placementBetween(design, withAnnotationsMoved(design, { ...current, edges }, isContainer));
 }
 
 /** Applies a layout, and resets the manual routing of each connection and arrow that has an end that moved. */

@@ -74,7 +74,7 @@ export function withAnnotationsMoved(before: Design, after: Design, isContainer:
     const isAffected = shift.x !== 0 || shift.y !== 0 || countOverlaps(wanted, movedBoxes) > 0;
     if (!isMark && isMovableNote(annotation) && isAffected) notes.set(id, wanted);
   }
-  const placed = placeNotes(withPlacements(after, { positions: marks }), notes, isContainer);
+  const placed = placeNotes(withPlacements(after, { positions: marks }), notes, isContainer, oldBoxes);
   return withFramesRefitted(placed, oldBoxes, new Map(itemBoxesOf(placed, isContainer)));
 }
 

@@ -1,5 +1,5 @@
 import { ascending, minBy, unique } from "#src/core/util/collections.ts";
-import { type Box, centerOf, distanceBetween, expandBox, overlaps } from "../geometry/box.ts";
+import { type Box, centerOf, containsBox, distanceBetween, expandBox, overlaps } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 
 /** The space between a placed box and its neighbors, in canvas units. */
@@ -20,8 +20,10 @@ export function findClearSpot(
 ): Box {
   const distanceTo = (box: Box): number => distanceBetween(centerOf(box), centerOf(wanted));
   const nearest = [...obstacles, ...borders].sort(ascending(distanceTo)).slice(0, maxGuides);
+  // The center of a large obstacle can be far away.
+  const covered = obstacles.filter((box) => containsBox(box, wanted));
   // The space around all obstacles is always clear.
-  const guides = [...nearest, boundingBoxOf([...obstacles, ...borders])];
+  const guides = [...nearest, ...covered, boundingBoxOf([...obstacles, ...borders])];
   const stopsOn = (axis: "x" | "y", length: "width" | "height"): readonly number[] =>
     unique([
       wanted[axis],

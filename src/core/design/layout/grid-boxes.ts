@@ -1,8 +1,8 @@
-import { maxOf, sum, unique } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
-import { labelShapes } from "../geometry/label-shapes.ts";
+import { labelShapes, stepSize } from "../geometry/label-shapes.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, tightGaps } from "../node-sizes.ts";
 import {
@@ -31,6 +31,8 @@ interface GridSizing {
   readonly target: Size;
   /** Gaps tighten only as far as needed to reach this zoom. */
   readonly gapZoom: number;
+  /** True if a journey is numbered. */
+  readonly hasSteps: boolean;
   readonly overhangs: ReadonlyMap<string, Overhang>;
 }
 
@@ -90,7 +92,7 @@ export function removeEmptyTracks(graph: GridGraph): void {
 export function gridBoxes(graph: GridGraph, sizing: GridSizing): Block {
   removeEmptyTracks(graph);
   const { width, height } = sizing.target;
-  const labels = labelGaps(graph);
+  const labels = labelGaps(graph, sizing);
   const spansWith = (axis: Axis, gap: number): Spans => spansOn(axis, graph, sizing, gap, labels[axis]);
   const tightest = { x: spansWith("x", axes.x.tight), y: spansWith("y", axes.y.tight) };
   const zoom = Math.min(sizing.gapZoom, width / tightest.x.length, height / tightest.y.length);
@@ -110,8 +112,11 @@ export function gridBoxes(graph: GridGraph, sizing: GridSizing): Block {
   return { boxes, size: { width: across.length, height: down.length } };
 }
 
-/** Returns the space that the names of connections need after each column and row. */
-function labelGaps({ links }: GridGraph): Readonly<Record<Axis, readonly number[]>> {
+/** Returns the space that the names and step numbers of connections need after each column and row. */
+function labelGaps(
+  { links }: GridGraph,
+  { hasSteps, isContainer }: GridSizing,
+): Readonly<Record<Axis, readonly number[]>> {
   const gaps: Record<Axis, number[]> = { x: [], y: [] };
   for (const { source, target, edges } of links) {
     const [from, to] = [source.low, target.low];
@@ -119,17 +124,24 @@ function labelGaps({ links }: GridGraph): Readonly<Record<Axis, readonly number[
     if (Math.abs(to[axis] - from[axis]) > 1) continue;
     const hasTrunk = axis === "x" && Math.max(source.callees.length, target.callers.length) > 3;
     const margin = labelMargin + (hasTrunk ? trunkMargin : 0);
-    for (const { name = "" } of edges) {
-      const shapes = name === "" ? [] : labelShapes(name);
-      const narrowest = shapes.findLast(
-        ({ lines }) => lines.join(" ").length === name.length && !lines.at(-1)?.endsWith("…"),
-      );
-      const length = axis === "x" ? (narrowest ?? shapes[0])?.width : shapes[0]?.height;
-      const index = Math.min(from[axis], to[axis]);
-      if (length !== undefined) gaps[axis][index] = Math.max(gaps[axis][index] ?? 0, Math.ceil(length) + margin);
-    }
+    const length = axis === "x" ? "width" : "height";
+    const disc = hasSteps ? stepSize("", 1)[length] + labelMargin : 0;
+    const names = edges.flatMap(({ name }) => name || []);
+    const needed = maxOf(names, (name) => labelLength(name, axis) + margin, disc);
+    // A resized card extends into the gap.
+    const excess = sumBy([source, target], ({ node }) => shownSize(node, isContainer)[length] - nodeSize[length]) / 2;
+    const index = Math.min(from[axis], to[axis]);
+    gaps[axis][index] = Math.max(gaps[axis][index] ?? 0, Math.ceil(needed + excess));
   }
   return gaps;
+}
+
+function labelLength(name: string, axis: Axis): number {
+  const shapes = labelShapes(name);
+  const narrowest = shapes.findLast(
+    ({ lines }) => lines.join(" ").length === name.length && !lines.at(-1)?.endsWith("…"),
+  );
+  return (axis === "x" ? (narrowest ?? shapes[0])?.width : shapes[0]?.height) ?? 0;
 }
 
 interface Spans {

@@ -47,6 +47,7 @@ export function gridLayout(design: Design, options: GridOptions): Placement {
     isContainer,
     target,
     gapZoom: direction ? 0.9 : 0.52,
+    hasSteps: [...design.journeys.values()].some(({ numbered }) => numbered),
     overhangs: noteOverhangs(design, isContainer),
   };
   const effortFor = ({ items }: GridGraph): number => items.length / design.nodes.size;

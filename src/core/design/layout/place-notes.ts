@@ -1,4 +1,5 @@
 import { lookUpAll } from "#src/core/util/collections.ts";
+import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, Position } from "../document.ts";
 import { type Box, boxBetween, containsBox, expandBox, overlaps } from "../geometry/box.ts";
 import { routeEdges } from "../geometry/edge-routing.ts";
@@ -6,9 +7,9 @@ import { noteLeaderLine } from "../geometry/note-leader-line.ts";
 import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { withPlacements } from "../placements.ts";
-import { anchorIdOf, positionIn } from "../queries.ts";
+import { ancestorsOf, anchorIdOf, positionIn } from "../queries.ts";
 import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
-import { findClearSpot } from "./find-clear-spot.ts";
+import { findClearSpot, spotGap } from "./find-clear-spot.ts";
 
 /** Penalties for a spot, as distances in canvas units. `growth` is per unit by which the diagram grows. */
 const costs = {
@@ -36,12 +37,20 @@ export function linkedIdsOf({ annotations }: Design, id: string): readonly strin
   return [...annotations.values()].map(attachedIdsOf).flatMap((ends) => (ends.includes(id) ? ends : []));
 }
 
-/** Moves each annotation to the nearest spot to its wanted box that's clear of cards, connections, and borders. */
-export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isContainer: IsContainer): Design {
+/**
+ * Moves each annotation to the nearest spot to its wanted box that's clear of cards, connections, and borders. It stays
+ * out of a group unless it's anchored there, or it was there in `oldBoxes`.
+ */
+export function placeNotes(
+  design: Design,
+  wanted: ReadonlyMap<string, Box>,
+  isContainer: IsContainer,
+  oldBoxes: ReadonlyMap<string, Box> = new Map(),
+): Design {
   if (wanted.size === 0) return design;
   const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
   const groups = containers.map(({ box }) => box);
-  const edges = [...design.edges.values()].map(({ id, source, target }) => ({ id, source, target }));
+  const edges = [...design.edges.values()].map((edge) => omit(edge, "route"));
   const lines = [...routeEdges(nodeBoxes, edges, groups).values()]
     .flatMap(({ points }) => segmentBoxes(points))
     .map((segment) => expandBox(segment, lineClearance));
@@ -66,11 +75,22 @@ export function placeNotes(design: Design, wanted: ReadonlyMap<string, Box>, isC
         (leader ? costs.hiddenLeader * countOverlaps(boxBetween(...leader), solids) : 0)
       );
     };
-    const spot = findClearSpot(box, solids, costOf, groups);
+    const own = containers.filter(({ id }) => belongsIn(design, annotation, id, oldBoxes)).map((group) => group.box);
+    const obstacles = [...solids, ...groups.filter((group) => !own.includes(group))];
+    // An arrow needs more space than a leader line.
+    if (subject && !annotation.pinnedTo) obstacles.push(expandBox(subject, spotGap));
+    const spot = findClearSpot(box, obstacles, costOf, own);
     solids.push(spot);
     positions.set(annotation.id, positionIn(design, anchorIdOf(annotation), spot));
   }
   return withPlacements(design, { positions });
+}
+
+function belongsIn(design: Design, note: Annotation, group: string, oldBoxes: ReadonlyMap<string, Box>): boolean {
+  const anchor = anchorIdOf(note) ?? "";
+  const [outer, inner] = lookUpAll(oldBoxes, [group, note.id]);
+  if (outer && inner && containsBox(outer, inner)) return true;
+  return anchor === group || ancestorsOf(design, anchor).includes(group);
 }
 
 /** A group's title counts as part of its border. */

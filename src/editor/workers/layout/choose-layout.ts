@@ -60,7 +60,7 @@ export async function chooseLayout(whole: Design, request: LayoutRequest, runElk
   const current = scoreLayout(design, target, direction);
   if (current.followsDirection) {
     best = preferFirst(tidy(current), best);
-    const isClearer = best.tangles < current.tangles && best.cost < current.cost - clearGain;
+    const isClearer = best.tangles < current.tangles && best.cost < current.cost - current.asymmetry - clearGain;
     if (current.isNeat && best.zoom < minZoomRatio * current.zoom && !isClearer) best = current;
   }
   return placementBetween(design, best.design);

@@ -22,10 +22,12 @@ export interface ScoredLayout {
   /** The number of crossings and backward connections. */
   readonly tangles: number;
   readonly followsDirection: boolean;
-  /** True if nothing overlaps, matching groups look the same, and most cards are aligned. */
+  /** True if nothing overlaps and most cards are aligned. */
   readonly isNeat: boolean;
   /** Lower is better. */
   readonly cost: number;
+  /** The part of the cost that's for matching groups that differ, which doesn't affect legibility. */
+  readonly asymmetry: number;
 }
 
 /** The cost of each fault, which is then divided by the number of connections. `length` and `leader` are per canvas unit. */
@@ -66,18 +68,20 @@ export function scoreLayout(design: Design, target: Size, direction: FlowDirecti
     weights.misaligned * flaws.misaligned;
   // Once cards show their icons, clear connections matter more than zoom.
   const sizeCost = -0.3 * Math.log(Math.min(zoom, cardScales.small.minZoom)) - 0.7 * Math.log(Math.min(zoom, 0.95));
+  const asymmetry = penalties.unevenTwins * Math.sign(flaws.unevenTwins);
   return {
     design,
+    asymmetry,
     boxes,
     zoom,
     followsDirection,
     tangles: routing.crossings + countHeadings(-1),
-    isNeat: flaws.overlaps + flaws.unevenTwins === 0 && flaws.misaligned <= headings.length / 4,
+    isNeat: flaws.overlaps === 0 && flaws.misaligned <= headings.length / 4,
     cost:
       sizeCost +
       faults / Math.max(1, design.edges.size) +
       penalties.overlap * flaws.overlaps +
-      penalties.unevenTwins * Math.sign(flaws.unevenTwins) +
+      asymmetry +
       (zoom < neededZoomOf(design) ? penalties.illegible : 0) +
       (followsDirection ? 0 : penalties.otherDirection),
   };
