@@ -135,12 +135,11 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
     await page.getByRole("button", { name: /on canvas/ }).click();
     await analysisButton(page).click();
     const store = await settledBoxOf(card("Orders DB"));
-    const below = at(store.x + store.width / 2, store.y + 2.9 * store.height);
-    await dragBetween(page, await centerOf(annotation("eventId")), below);
-    await chooseTool(page, "Arrow");
-    await dragBetween(page, await centerOf(card("Orders DB")), below);
-    await setStyle(page, "Dash", "Dotted");
+    expect((await centerOf(annotation("eventId"))).x).toBeCloseTo(store.x + store.width / 2, -1);
     await expect(page.locator(".react-flow__node-arrow")).toHaveCount(2);
+    await annotation("eventId").dblclick();
+    await expect(page.getByRole("textbox", { name: "Fields" })).toBeFocused();
+    await analysisButton(page).click();
   });
 
   await expect(savedIndicator(page)).toBeVisible();

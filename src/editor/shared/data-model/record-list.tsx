@@ -42,13 +42,17 @@ export function RecordList({ label, rows, addField, onDelete, onShow }: RecordLi
   const isReadOnly = useIsReadOnly();
   const [openId, setOpenId] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
+  const form = useRef<HTMLDivElement>(null);
   const session = useSessionCommands();
   const requested = useUi(requestedRecordSlice, (id) => rows.find((row) => row.id === id)?.id);
   useEffect(() => {
     if (requested === undefined) return;
     setOpenId(requested);
+    if (openId !== requested) return;
+    // Wait until the inspector has moved the focus. An entity's last input lists its fields.
+    queueMicrotask(() => [...(form.current?.querySelectorAll("input") ?? [])].at(-1)?.focus());
     uiStore(session).set(requestedRecordSlice, undefined);
-  }, [session, requested]);
+  }, [session, requested, openId]);
   const listed = rows.filter(({ id, isListed }) => isListed || id === openId);
   return (
     <div className={styles["editor"]}>
@@ -90,7 +94,9 @@ export function RecordList({ label, rows, addField, onDelete, onShow }: RecordLi
               </div>
               {row.id === openId && (
                 <FieldScope value={row.id}>
-                  <div className={styles["form"]}>{row.form}</div>
+                  <div ref={form} className={styles["form"]}>
+                    {row.form}
+                  </div>
                 </FieldScope>
               )}
             </li>

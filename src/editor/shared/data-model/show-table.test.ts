@@ -7,8 +7,11 @@ import type { Annotation, Design, Entity } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { openSession } from "#tests/support/editor/session.ts";
+import { foodWhiteboard } from "#tests/support/realistic/food-whiteboard.ts";
 import { showTable } from "./show-table.ts";
 
 const ticket: Entity = {
@@ -32,6 +35,20 @@ test("adds one table per entity, which follows edits", () => {
   expect(tables()).toMatchObject([{ text }]);
   session.run("Edit", setEntity, { entity: { id: "ticket", name: "Pass", key: "id" } });
   expect(tables()).toMatchObject([{ text: "| Pass |\n| --- |\n| **id** |" }]);
+});
+
+test("adds a table beside its store and outside its group, with a dotted arrow, in one undo step", () => {
+  const { session, state } = openSession({ ...foodWhiteboard(), annotations: new Map() });
+  showTable(session, { shows: "entity", of: "entity-order" });
+  const arrow = { dash: "dotted", ends: [{ at: "orders-postgres" }, { at: "table" }] };
+  expect(tablesOf(state().design)).toMatchObject([{ id: "table" }, arrow]);
+  const boxes = itemBoxesOf(state().design, kindDirectory.isContainer);
+  const boxOf = (id: string) => boxes.get(id) ?? expect.fail(`${id} has no box`);
+  const [table, network] = [boxOf("table"), boxOf("boundary-3")];
+  expect(table.x).toBe(network.x + network.width + 24);
+  expect(centerOf(table).y).toBeCloseTo(centerOf(boxOf("orders-postgres")).y, -1);
+  session.undo();
+  expect(tablesOf(state().design)).toEqual([]);
 });
 
 test("deletes a table with its entity in one undo step, and detaches its arrows", () => {

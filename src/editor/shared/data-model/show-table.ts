@@ -1,18 +1,20 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { legendJourneyOf, liveText, type TableSource, withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
-import type { Annotation, Design, Position } from "#src/core/design/document.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
+import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import type { Annotation, Command } from "#src/core/design/document.ts";
 import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import { overlaps, roundPoint } from "#src/core/design/geometry/box.ts";
-import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { boxAround, centerOf, roundPoint } from "#src/core/design/geometry/box.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { placeNotes } from "#src/core/design/layout/place-notes.ts";
+import { rowGap } from "#src/core/design/node-sizes.ts";
+import { placementBetween } from "#src/core/design/placements.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { showDesignSettings, showSettings } from "../show-settings.ts";
-
-const gap = 40;
 
 /** Reveals the table of an entity, the endpoints, or a journey's steps. Adds it if the canvas doesn't have it. */
 export function showTable(session: Session, source: TableSource): void {
@@ -26,25 +28,30 @@ export function showTable(session: Session, source: TableSource): void {
     const text = liveText(design, catalog, source) ?? "";
     const color = source.shows === "entity" && ({ colour: "green" } as const);
     const table: Annotation = { id, type: "text", textSize: "medium", text, ...source, ...color };
-    const annotation = { ...table, position: findPosition(design, table) };
-    session.runOrNotify("Show on canvas", addAnnotation, { annotation, kinds: kindDirectory });
+    session.runOrNotify("Show on canvas", addTable, table);
   }
   uiStore(session).set(revealedSlice, [id]);
 }
 
-/** Finds space in a row below the components, starting at an entity's store. A table can grow downward there. */
-function findPosition(design: Design, table: Annotation): Position {
-  const { nodeBoxes, containers, annotations, bounds } = sceneOf(
-    withLiveTables(design, catalog),
-    kindDirectory.isContainer,
+/** Adds a table near its entity's store, with an arrow from the store, or else below the diagram. */
+const addTable: Command<Annotation> = (design, table) => {
+  const { isContainer } = kindDirectory;
+  const { nodeBoxes, bounds } = sceneOf(withLiveTables(design, catalog), isContainer);
+  const store = design.entities.get(table.of ?? "")?.store ?? "";
+  const card = nodeBoxes.get(store);
+  const size = annotationSize(table);
+  const below = { x: bounds.x, y: bounds.y + bounds.height + rowGap };
+  const position = roundPoint(card ? boxAround(centerOf(card), size) : below);
+  const ends = [{ at: store }, { at: table.id }] as const;
+  const arrow: Annotation = { id: nextId(design, "arrow"), type: "arrow", dash: "dotted", ends };
+  const added = applyEach(design, card ? [table, arrow] : [table], (current, item) =>
+    addAnnotation(current, { annotation: { ...item, position }, kinds: kindDirectory }),
   );
-  const nodes = boundingBoxOf([...nodeBoxes.values(), ...containers.map(({ box }) => box)]);
-  const { x } = nodeBoxes.get(design.entities.get(table.of ?? "")?.store ?? "") ?? bounds;
-  const spot = { x, y: nodes.y + nodes.height + gap, ...annotationSize(table) };
-  for (const { box } of annotations.toSorted(ascending((each) => each.box.x)))
-    if (overlaps(spot, box)) spot.x = box.x + box.width + gap;
-  return roundPoint(spot);
-}
+  if (!added.ok) return added;
+  const wanted = new Map([[table.id, { ...position, ...size }]]);
+  const placed = placeNotes(withLiveTables(added.value, catalog), wanted, isContainer);
+  return moveNodes(added.value, placementBetween(added.value, placed));
+};
 
 /** The ID of the entity that its list should open. */
 export const requestedRecordSlice = defineSlice<string | undefined>(() => undefined);
