@@ -1,6 +1,12 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { edgeStepNumbers, numberedJourneyOf, numberedSteps } from "#src/core/appearance/numbered-steps.ts";
+import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
+import { routeScene, styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { required } from "#src/core/util/required.ts";
+import { hasSameStyles } from "#src/editor/canvas/edges/edge-routes.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
@@ -89,6 +95,7 @@ test("async calls follow the response, with the route's labels", async () => {
 
 test("two zones share their numbers, even if one makes an extra call", () => {
   const steps = stepsOf(edit(awsSketch(), numberStepsFrom, { source: "client" }));
+  expect(steps[4]?.branch).toBeUndefined();
   expect(steps.slice(4).map(({ text, edges }) => [text.split(":")[0], edges.length])).toEqual([
     ["Application Load Balancer → Amazon EC2", 2],
     ["Amazon EC2 → ElastiCache", 2],
@@ -97,4 +104,42 @@ test("two zones share their numbers, even if one makes an extra call", () => {
     ["CloudFront → Amazon S3", 1],
     ["Amazon EC2 → CloudWatch", 1],
   ]);
+});
+
+function sequenceRowsOf(design: Design, journeyId = numberedJourneyOf(design)?.id ?? "") {
+  const sequence = required(traceSequence(design, catalog, journeyId), "a sequence");
+  return layoutSequence(design, sequence, { showMetrics: false, showAsyncCalls: true }).rows;
+}
+
+test("the sequence view skips a forwarding hop's number only while the diagram does", () => {
+  const numbersIn = (design: Design) =>
+    sequenceRowsOf(design, numberedJourneyOf(numbered)?.id).map(({ number }) => number);
+  expect(numbersIn(numbered)).toEqual(["1", "2", "3", "4"]);
+  const journeys = mapValues(numbered.journeys, ({ numbered: _, ...journey }) => journey);
+  expect(numbersIn({ ...numbered, journeys })).toEqual(["1–2", "3", "4", "5"]);
+});
+
+test("the sequence view has the diagram's numbers for async calls and unequal zones", async () => {
+  const designs = [
+    edit(await templateDesign("order-saga"), numberJourney, "order"),
+    edit(awsSketch(), numberStepsFrom, { source: "client" }),
+  ];
+  for (const design of designs) {
+    const numbers = edgeStepNumbers(design, catalog);
+    const rows = sequenceRowsOf(design).filter(({ call }) => numbers.has(call.edge));
+    expect(rows.length).toBeGreaterThan(8);
+    for (const { call, number } of rows) expect(numbers.get(call.edge)?.split(", ")).toContain(number.split("–")[0]);
+  }
+});
+
+test("numbered connections leave their trunk", () => {
+  const countPorts = (design: Design): number => {
+    const routes = routeScene(
+      sceneOf(design, () => false),
+      catalog,
+    );
+    return new Set(["to-lock", "to-stripe", "to-orders"].map((id) => routes.get(id)?.points[0]?.y)).size;
+  };
+  expect([sketch, numbered].map(countPorts)).toEqual([1, 3]);
+  expect(hasSameStyles(styledEdges(numbered, catalog), styledEdges(sketch, catalog))).toBe(false);
 });

@@ -16,6 +16,7 @@ export interface EdgeLabel {
   readonly step: string;
   readonly at: number | undefined;
   readonly scale: number;
+  readonly stepScale: number;
 }
 
 interface EdgeLabelOptions extends EdgeTextOptions {
@@ -25,6 +26,8 @@ interface EdgeLabelOptions extends EdgeTextOptions {
   readonly rate: string | false;
   /** The scale that keeps text legible at the current zoom. */
   readonly minScale: number;
+  /** The canvas lets discs get smaller than text, but print doesn't. */
+  readonly minStepScale?: number;
 }
 
 /** Returns a connection's label for the canvas and exports, or null if it has none. */
@@ -34,11 +37,18 @@ export function edgeLabel(
   report: EdgeReport | undefined,
   options: EdgeLabelOptions,
 ): EdgeLabel | null {
-  const { merged, isSketch, rate, minScale } = options;
+  const { merged, isSketch, rate, minScale, minStepScale = minScale } = options;
   const label = merged ? mergedEdgeLabel(merged, isSketch) : edgeTextOf(design, edge, report, options).label;
   const text = joinNonEmpty([rate, label], ", ");
   const step = stepOfEdges(design, merged ?? [edge]);
-  return text + step === "" ? null : { text, step, at: edge.labelAt, scale: labelScaleOf(edge, minScale) };
+  if (text + step === "") return null;
+  return {
+    text,
+    step,
+    at: edge.labelAt,
+    scale: labelScaleOf(edge, minScale),
+    stepScale: labelScaleOf(edge, minStepScale),
+  };
 }
 
 /** Returns the step numbers on a line, or an empty string. */
@@ -47,7 +57,7 @@ export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): strin
   return numbers.size === 0 ? "" : joinNonEmpty(unique(edges.map(({ id }) => numbers.get(id))), ", ");
 }
 
-export function edgeLabelShapes({ text, step, at, scale }: EdgeLabel): readonly LabelShape[] {
+export function edgeLabelShapes({ text, step, at, scale, stepScale }: EdgeLabel): readonly LabelShape[] {
   const shapes = text === "" ? [{ lines: [], width: 0, height: 0, scale }] : labelShapes(text, scale);
   if (step === "") return shapes.map((shape) => ({ ...shape, at }));
   // The text beside a disc has no chip, so it needs less padding.
@@ -56,7 +66,7 @@ export function edgeLabelShapes({ text, step, at, scale }: EdgeLabel): readonly 
     width: Math.max(0, shape.width - 12 * scale),
     height: Math.max(0, shape.height - 6 * scale),
     at,
-    disc: stepSize(step, scale),
+    disc: stepSize(step, stepScale),
   }));
 }
 

@@ -5,7 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { entityName, journeyName } from "#src/core/design/names.ts";
 import { escapeNote } from "#src/core/design/text/markdown.ts";
 import { splitFields } from "#src/core/design/text/split-fields.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { numberedJourneyOf, numberedSteps } from "./numbered-steps.ts";
 
 export type TableSource = Pick<Annotation, "shows" | "of">;
@@ -49,7 +49,9 @@ function linesOf(design: Design, catalog: Catalog, { shows, of = "" }: TableSour
   if (shows !== "steps") return undefined;
   const journey = legendJourneyOf(design, of);
   if (!design.journeys.has(journey)) return undefined;
-  const steps = numberedSteps(design, catalog, journey).map(({ number, text }) => `${number}. ${escapeNote(text)}`);
+  const steps = numberedSteps(design, catalog, journey).map(({ number, branch, text }) =>
+    joinNonEmpty([`${number}.`, branch && `**${branch}**`, escapeNote(text)], " "),
+  );
   return [`**${escapeNote(journeyName(design, journey))}**`, ...steps];
 }
 

@@ -4,7 +4,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { allSteps, type Step, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { allSteps, type Step, type StepItem, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
 import { addTo, appendTo, getOrCreate, groupBy, mapValues, unique } from "#src/core/util/collections.ts";
@@ -14,6 +14,10 @@ export interface NumberedStep {
   /** Equivalent connections, such as those to a service in two zones, share a step. */
   readonly edges: readonly string[];
   readonly text: string;
+  /** The keys of the sequence view's steps that have this number. */
+  readonly keys: readonly string[];
+  /** "Either" or "Or" if the step starts one of several alternatives. */
+  readonly branch: string | undefined;
 }
 
 const noNumbers: ReadonlyMap<string, string> = new Map();
@@ -44,6 +48,13 @@ export function edgeStepNumbers(design: Design, catalog: Catalog): ReadonlyMap<s
   });
 }
 
+/** Returns a step's number on the diagram. A call without one, such as forwarding, belongs to the step that caused it. */
+export function numberOfStep(steps: readonly NumberedStep[], key: string): string {
+  const step = steps.find(({ keys }) => keys.includes(key));
+  if (step !== undefined) return `${step.number}`;
+  return key && numberOfStep(steps, key.slice(0, key.lastIndexOf("/")));
+}
+
 function listSteps(design: Design, catalog: Catalog, sequence: JourneySequence): readonly NumberedStep[] {
   const { before, after } = sequenceSteps(sequence);
   const steps = allSteps([...before, ...after]);
@@ -54,6 +65,7 @@ function listSteps(design: Design, catalog: Catalog, sequence: JourneySequence):
   const isForwarded = (step: Step): boolean =>
     onlyCalls.has(step) && kindOfNode(design, catalog, step.call.caller)?.role === "router";
   const keys = new Map(mirrorKeys(design, sequence.items, ""));
+  const branches = new Map(branchStarts([...before, ...after]));
   const numbered: NumberedStep[] = [];
   for (const mirrored of groupBy(steps, ({ call }) => keys.get(call)).values()) {
     // A database's calls to its own replicas have no connection.
@@ -67,9 +79,27 @@ function listSteps(design: Design, catalog: Catalog, sequence: JourneySequence):
     const namesOf = (end: "caller" | "target"): string =>
       unique(calls.map((call) => nodeName(design, call[end]))).join(" / ");
     const ends = `${namesOf("caller")} → ${namesOf("target")}`;
-    numbered.push({ number: numbered.length + 1, edges, text: label ? `${ends}: ${label}` : ends });
+    // A choice between copies is within one step.
+    const [branch, ...others] = unique(mirrored.map((step) => branches.get(step)));
+    numbered.push({
+      number: numbered.length + 1,
+      edges,
+      text: label ? `${ends}: ${label}` : ends,
+      keys: mirrored.map(({ key }) => key),
+      branch: others.length === 0 ? branch : undefined,
+    });
   }
   return numbered;
+}
+
+function branchStarts(items: readonly StepItem[]): readonly (readonly [Step | undefined, string])[] {
+  return items.flatMap((item) => {
+    if (item.type === "step") return branchStarts(item.items);
+    return item.branches.flatMap((branch, index) => {
+      const inner = branchStarts(branch.items);
+      return item.type === "parallel" ? inner : [...inner, [allSteps(branch.items)[0], index === 0 ? "Either" : "Or"]];
+    });
+  });
 }
 
 /**

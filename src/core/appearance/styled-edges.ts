@@ -11,6 +11,7 @@ import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
+import { edgeStepNumbers } from "./numbered-steps.ts";
 
 const stylesByDesign = new WeakMap<Design, ReadonlyMap<string, StrokeStyle>>();
 
@@ -19,21 +20,29 @@ export function drawnStyleOf(design: Design, catalog: Catalog, edgeId: string): 
   return getOrCreate(stylesByDesign, design, () => computeStyles(design, catalog)).get(edgeId) ?? "dotted";
 }
 
-/** Returns the connections that a diagram shows, with the styles that let `routeEdges` merge them. */
-export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds[] {
-  const { nodes, edges } = collapsedViewOf(design).design;
+/**
+ * Returns the connections that a diagram shows, with the styles that let `routeEdges` merge them. Pass `whole` if
+ * `design` is a part of it.
+ */
+export function styledEdges(design: Design, catalog: Catalog, whole = design): readonly EdgeEnds[] {
+  const {
+    design: { nodes, edges },
+    merged,
+  } = collapsedViewOf(design);
+  const numbers = edgeStepNumbers(whole, catalog);
   return Array.from(edges.values(), (edge) => ({
     style: drawnStyleOf(design, catalog, edge.id),
+    isNumbered: (merged.get(edge.id) ?? [edge]).some(({ id }) => numbers.has(id)),
     shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
     ...edge,
   }));
 }
 
 /** Routes a scene's connections as the canvas does. */
-export function routeScene(scene: Scene, catalog: Catalog): ReadonlyMap<string, EdgeRoute> {
+export function routeScene(scene: Scene, catalog: Catalog, whole?: Design): ReadonlyMap<string, EdgeRoute> {
   const frames = scene.annotations.filter(({ annotation }) => annotation.type === "frame");
   const groups = [...scene.containers, ...frames].map(({ box }) => box);
-  return routeEdges(scene.obstacles, styledEdges(scene.design, catalog), groups);
+  return routeEdges(scene.obstacles, styledEdges(scene.design, catalog, whole), groups);
 }
 
 function sendsOnlyBatches(design: Design, catalog: Catalog, edgeId: string): boolean {

@@ -122,15 +122,16 @@ export function createCanvasStore(session: Session): CanvasStore {
   }
 
   function sync(): void {
-    const { selectedNodes, selectedEdges } = session.store.getState();
-    const design = withLiveTables(displayedDesign(session), catalog, session.store.getState().design);
+    const { design: whole, selectedNodes, selectedEdges } = session.store.getState();
+    const design = withLiveTables(displayedDesign(session), catalog, whole);
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
-    routedEdges = styledEdges(design, catalog);
+    const edgesBefore = routedEdges;
+    routedEdges = styledEdges(design, catalog, whole);
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
     stored = indexById(storedNodes);
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
-    const topology = topologyIn(session.store.getState().design, expandedId);
+    const topology = topologyIn(whole, expandedId);
     const expansion =
       topology && planExpansion(storedNodes, expandedId, layoutShardDiagram(topology), getState().expansion);
     const latestNodes = withArrowBoxes(expansion ? expandNodes(storedNodes, expansion, derived) : storedNodes, derived);
@@ -146,7 +147,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       syncedDesign !== null &&
       expansion === getState().expansion &&
       syncedDesign.annotations === positioned.annotations &&
-      hasSameStyles(routedEdges, getState().routes) &&
+      hasSameStyles(routedEdges, edgesBefore) &&
       sameGeometry(syncedDesign, positioned);
     if (isGeometryUnchanged && dragged.size === 0) {
       setState({ nodes, edges, groups });

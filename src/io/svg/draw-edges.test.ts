@@ -70,7 +70,7 @@ test.each(styleValues.line)("a step's disc is on a line that's %s, and clear of 
   for (let angle = 0; angle < 6.3; angle += 0.3) {
     const end = { x: 400 * Math.cos(angle), y: 400 * Math.sin(angle) };
     const route = lineRoute(pointBox({ x: 0, y: 0 }), pointBox(end), { line });
-    const shapes = edgeLabelShapes({ text: "Save order", step: "4", at: 0.3, scale: 1 });
+    const shapes = edgeLabelShapes({ text: "Save order", step: "4", at: 0.3, scale: 1, stepScale: 1 });
     const placed = placeLabels(new Map([["e", route]]), new Map([["e", shapes]]), []);
     const { center, shape, anchor = center } = required(placed.get("e"), "a label");
     expect(distanceBetween(anchor, pointAt(route.points, 0.3))).toBeCloseTo(0);

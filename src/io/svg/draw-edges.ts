@@ -65,7 +65,7 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
       above.push(drawLabel(drawn, label, placement, palette));
     }
     if (label?.step)
-      above.push(marksToSvg(stepMarks(labelAnchor(edge, route, placement), label.step, palette, label.scale)));
+      above.push(marksToSvg(stepMarks(labelAnchor(edge, route, placement), label.step, palette, label.stepScale)));
   }
   const omittedLabels = edges.flatMap(({ edge: { id, source, target }, label }) =>
     label?.text && !labels.has(id) ? { source, target, label: label.text } : [],

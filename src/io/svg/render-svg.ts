@@ -163,7 +163,7 @@ export function drawDiagram(
   const kindOf = (id: string) => kindOfNode(scene.design, catalog, id);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
   const { isSketch, fullReport, journey } = appearance;
-  const routes = routeScene(scene, catalog);
+  const routes = routeScene(scene, catalog, design);
 
   const severityOf = (id: string): Severity | null =>
     level === "tiny" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);

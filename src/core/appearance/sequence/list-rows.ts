@@ -15,10 +15,11 @@ import {
 } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent, toSingleLine } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { numberedJourneyOf, numberedSteps, numberOfStep } from "../numbered-steps.ts";
 import { type ChipContent, conditionChips, isOnce, participantName } from "./row-text.ts";
 import type { SequenceOptions } from "./sequence-layout.ts";
 
@@ -61,6 +62,8 @@ export interface RowList {
   readonly activations: readonly Span[];
 }
 
+type NumberOf = (step: Step) => string | undefined;
+
 interface Scope {
   readonly depth: number;
   readonly parentKey: string | null;
@@ -73,6 +76,9 @@ interface Scope {
 export function listRows(design: Design, sequence: JourneySequence, options: SequenceOptions): RowList {
   const { before, after, numbers } = sequenceSteps(sequence);
   const steps = allSteps([...before, ...after]);
+  const isNumbered = numberedJourneyOf(design)?.id === sequence.journey;
+  const numberOf: NumberOf = ({ key }) =>
+    isNumbered ? numberOfStep(numberedSteps(design, catalog, sequence.journey), key) : numbers.get(key);
   const rows: RowContent[] = [];
   const frames: FrameContent[] = [];
   const activations: Span[] = [];
@@ -123,14 +129,14 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
       step,
       hops,
       parentKey: parentKey ?? rows.find((row) => row.hops.at(-1) === owner)?.step.key ?? null,
-      number: (last === step ? [step] : [step, last]).map(({ key }) => numbers.get(key)).join("–"),
+      number: unique([step, last].map(numberOf)).join("–"),
       from: owner === undefined ? [step.call.caller] : targetsOf(owner),
       to: targetsOf(last),
       label: toSingleLine(labelOf(design, sequence, hops, last)),
       conditions: [
         // Async work is drawn apart from its cause, which not every request may reach.
         ...(isAsyncRoot && owner !== undefined && !isOnce(owner.visits)
-          ? [{ text: `after step ${numbers.get(owner.key)}` }]
+          ? [{ text: `after step ${numberOf(owner)}` }]
           : []),
         ...conditionChips(design, sequence.journey, hops, options),
       ],
@@ -139,7 +145,7 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
         ...overloadChips(design, hops, options),
         ...[
           describeSpread(design, hops.findLast(({ spread }) => spread !== undefined) ?? last, options),
-          describeOmission(last, steps, numbers),
+          describeOmission(last, steps, numberOf),
         ].flatMap((text) => (text ? { text } : [])),
         ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "call"), ...calls }]),
       ],
@@ -239,10 +245,10 @@ function describeSpread(design: Design, step: Step, { showMetrics }: SequenceOpt
   return `${formatPercent(main.visits / step.visits)} to ${participantName(design, [main.target])}`;
 }
 
-function describeOmission({ call }: Step, steps: readonly Step[], numbers: ReadonlyMap<string, string>): string {
+function describeOmission({ call }: Step, steps: readonly Step[], numberOf: NumberOf): string {
   if (call.omitted === undefined) return "";
   const shown = steps.filter((step) => step.call.items.length > 0 && targetsOf(step).includes(call.target));
   const first = shown.find((step) => step.call.operation === call.operation) ?? shown[0];
   if (call.omitted === "limit" || first === undefined) return "more calls not shown";
-  return `${call.omitted === "loop" ? "loops back to" : "continues as in"} step ${numbers.get(first.key)}`;
+  return `${call.omitted === "loop" ? "loops back to" : "continues as in"} step ${numberOf(first)}`;
 }

@@ -31,6 +31,11 @@ export function labelScaleOf({ textSize = "small" }: Style<"textSize">, minScale
   return Math.max(textScales[textSize], minScale);
 }
 
+/** Returns the scale that keeps a step's number 8 px on screen, unless its disc would cover the next connection. */
+export function stepScaleAt(unitsPerPixel: number): number {
+  return Math.min(1.6, (unitsPerPixel * 8) / labelFont.size);
+}
+
 /**
  * Returns the ways to wrap a label, from widest to narrowest: one line if it's short, then balanced lines that break at
  * spaces. Abbreviated forms come last, for closely spaced components.

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { routeEdges } from "./edge-routing.ts";
-import { labelShapes } from "./label-shapes.ts";
+import { labelScaleOf, labelShapes, stepScaleAt, stepSize } from "./label-shapes.ts";
 import { placeLabels } from "./place-labels.ts";
 
 const overlap = (one: Box, other: Box): boolean =>
@@ -94,5 +95,26 @@ describe("placeLabels", () => {
   test("places a label even if there's no free space", () => {
     const everywhere = { x: -1000, y: -1000, width: 2000, height: 2000 };
     expect(placeLabels(straightRoute(50), shapesOf([size]), [everywhere]).get("e")?.center.y).toBe(0);
+  });
+});
+
+describe("a step's disc", () => {
+  test("moves off a line that crosses its edge", () => {
+    const routeOf = (...points: Position[]) => ({ points, branch: points, sharedEnd: undefined });
+    const routes = new Map([
+      ["own", routeOf({ x: 0, y: 0 }, { x: 212, y: 0 })],
+      ["other", routeOf({ x: 106, y: -80 }, { x: 106, y: 80 })],
+    ]);
+    const labels = new Map([["own", [{ width: 0, height: 0, disc: stepSize("1", 1) }]]]);
+    expect(placeLabels(routes, labels, []).get("own")?.anchor).toEqual({ x: 80, y: 0 });
+  });
+
+  test.each([
+    [1, 22],
+    [0.75, 16.5],
+    [0.44, 14.7],
+    [0.25, 8.8],
+  ])("at a zoom of %d, is %d px high", (zoom, pixels) => {
+    expect(zoom * stepSize("1", labelScaleOf({}, stepScaleAt(1 / zoom))).height).toBeCloseTo(pixels, 1);
   });
 });

@@ -54,8 +54,8 @@ const abbreviationPenalty = 50;
 const edgeOverlapPenalty = 200;
 /** Penalty for covering a container's border. It's enough to slide a label along its segment. */
 const borderPenalty = 11;
-/** A disc on a shorter branch would hide the arrowhead, so it can use the trunk. */
-const minDiscBranch = 44;
+/** Penalty for a disc that touches another edge. It's enough to choose a short segment instead. */
+const discOverlapPenalty = 80;
 /** Initial gap between an edge and a label placed next to it. */
 const sideGap = 4;
 /** Penalty for a position next to the edge, and for each unit of distance from it. */
@@ -108,12 +108,15 @@ export function placeLabels<Shape extends LabelSize>(
     const route = routes.get(id);
     if (route === undefined) continue;
     const { at, disc } = shapes[0] ?? {};
-    const needsTrunk = disc !== undefined && lengthOf(route.branch) < minDiscBranch;
-    const segments = segmentsOf(needsTrunk ? { ...route, branch: route.points } : route, at);
+    const segments = segmentsOf(route, at);
     const ownSegments = segmentBoxes(route.branch);
-    // The text beside a disc has no background, so it avoids its own edge too.
     const countOtherEdges = (area: Area) =>
-      segmentCounter.within(area) - (disc ? 0 : ownSegments.filter((box) => intersectsArea(box, area)).length);
+      segmentCounter.within(area) - ownSegments.filter((box) => intersectsArea(box, area)).length;
+    // The text beside a disc has no background, so it avoids its own edge too.
+    const countCovered = (area: Area) => (disc ? segmentCounter.within(area) : countOtherEdges(area));
+    const penaltyOf = (box: Box): number =>
+      (isOnBorder(box) ? borderPenalty : 0) +
+      (disc ? discOverlapPenalty * countOtherEdges(areaOf(expandBox(box, -margin))) : 0);
     const findBestFree = (candidates: readonly Candidate<Shape>[], toBeat: Candidate<Shape> | null = null) => {
       let best = toBeat;
       for (const candidate of candidates) {
@@ -121,9 +124,9 @@ export function placeLabels<Shape extends LabelSize>(
         const area = areaOf(boxAround(candidate.center, candidate.shape));
         const boxes = labelBoxes(candidate);
         if (!boxes.every((box) => occupied.isFree(areaOf(box)))) continue;
-        const covered = countOtherEdges(area);
+        const covered = candidate.shape.width === 0 ? 0 : countCovered(area);
         if (covered > 0 && ifNoSpace === "leave-out") continue;
-        const cost = candidate.cost + edgeOverlapPenalty * covered + borderPenalty * boxes.filter(isOnBorder).length;
+        const cost = candidate.cost + edgeOverlapPenalty * covered + sumBy(boxes, penaltyOf);
         if (best === null || cost < best.cost) best = { ...candidate, cost };
       }
       return best;

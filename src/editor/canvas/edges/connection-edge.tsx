@@ -167,10 +167,12 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           <path className={styles["hit"]} d={path} />
         )}
         {hasHandles ? <EdgeHandles record={record} route={route} selected={selected} /> : null}
+        {step === "" ? null : (
+          <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected}>
+            {hasHandles && <EdgeHandles record={record} route={route} selected={false} />}
+          </StepDisc>
+        )}
       </g>
-      {step === "" ? null : (
-        <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected} />
-      )}
       {isEditing ? (
         <EdgeLabelEditor edge={record} position={canvas.getState().labels.get(id)?.center ?? route.label} />
       ) : isFar ? null : (

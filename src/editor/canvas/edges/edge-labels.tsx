@@ -1,4 +1,4 @@
-import type { CSSProperties, ReactElement } from "react";
+import type { CSSProperties, ReactElement, ReactNode } from "react";
 import { labelAnchor } from "#src/core/appearance/edge-label.ts";
 import { totalRate } from "#src/core/appearance/group-appearance.ts";
 import { labelInk } from "#src/core/appearance/line-appearance.ts";
@@ -6,7 +6,7 @@ import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
 import { canvasPalette } from "#src/core/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelScaleAt, labelScaleOf } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelShape, labelScaleOf, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate, formatRateOf } from "#src/core/util/format.ts";
@@ -66,12 +66,13 @@ function labelStyle({ edge, route }: EdgeLabelsProps, placement: Placement, isEx
 interface StepDiscProps extends Pick<EdgeLabelsProps, "edge" | "route" | "isDimmed"> {
   readonly step: string;
   readonly isSelected: boolean;
+  readonly children?: ReactNode;
 }
 
-/** A step's number. Unlike the label's text, it shows at any zoom. */
-export function StepDisc({ edge, route, step, isDimmed, isSelected }: StepDiscProps): ReactElement {
+/** A step's number. Unlike the label's text, it shows at any zoom. Its events bubble to its connection. */
+export function StepDisc({ edge, route, step, isDimmed, isSelected, children }: StepDiscProps): ReactElement {
   const placement = useCanvas((state) => shownLabel(state, edge.id));
-  const scale = useCanvas(({ unitsPerPixel }) => labelScaleOf(edge, Math.min(3, labelScaleAt(unitsPerPixel))));
+  const scale = useCanvas(({ unitsPerPixel }) => labelScaleOf(edge, stepScaleAt(unitsPerPixel)));
   return (
     <EdgeLabelPortal>
       <svg
@@ -80,6 +81,7 @@ export function StepDisc({ edge, route, step, isDimmed, isSelected }: StepDiscPr
         aria-hidden="true"
       >
         <Marks marks={stepMarks(labelAnchor(edge, route, placement), step, canvasPalette, scale)} />
+        {children}
       </svg>
     </EdgeLabelPortal>
   );

@@ -154,9 +154,11 @@ function isSameLine(first: readonly Position[], second: readonly Position[]): bo
   );
 }
 
-/** An edge whose style changes must leave its trunk. */
-export function hasSameStyles(edges: readonly EdgeEnds[], routes: Routes): boolean {
-  return edges.every(({ id, style }) => (routes.get(id)?.style ?? style) === style);
+/** An edge must leave its trunk if its style changes or it gets a step number. */
+export function hasSameStyles(edges: readonly EdgeEnds[], before: readonly EdgeEnds[]): boolean {
+  return edges.every(
+    ({ style, isNumbered }, index) => style === before[index]?.style && isNumbered === before[index]?.isNumbered,
+  );
 }
 
 const nodeFields: readonly (keyof DesignNode)[] = ["parent", "kind", "collapsed", "position", "size", "shape"];

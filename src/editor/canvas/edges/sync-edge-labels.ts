@@ -7,7 +7,7 @@ import { translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
+import { type LabelShape, labelScaleAt, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { getOrCreate, mapValues, sameEntries } from "#src/core/util/collections.ts";
@@ -174,7 +174,8 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
   const { live } = uiStore(session).get(playbackSlice);
   const hasRates = hasMetrics && (!isQuiet || live !== null) && uiStore(session).get(blastRadiusSlice) === null;
   const highlight = uiStore(session).get(journeyHighlightSlice);
-  const [isSketch, minScale] = [!shouldShowMetrics(state), labelScaleAt(canvas.unitsPerPixel)];
+  const isSketch = !shouldShowMetrics(state);
+  const scales = { minScale: labelScaleAt(canvas.unitsPerPixel), minStepScale: stepScaleAt(canvas.unitsPerPixel) };
   const labels = new Map<string, EdgeLabel>();
   const groups = displayedGroups(session);
   for (const edge of groups.design.edges.values()) {
@@ -183,7 +184,7 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
     const rate = hasRates && metrics !== undefined && !isCut && rateSlot;
-    const options = { hasMetrics, isQuiet, hitRatio, isCut, hasWrites, merged, isSketch, rate, minScale } as const;
+    const options = { hasMetrics, isQuiet, hitRatio, isCut, hasWrites, merged, isSketch, rate, ...scales } as const;
     const label = edgeLabel(design, edge, metrics, options);
     if (label !== null) labels.set(edge.id, label);
   }

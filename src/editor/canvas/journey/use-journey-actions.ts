@@ -1,3 +1,4 @@
+import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { useMemo } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -35,8 +36,9 @@ function journeyActions(session: Session): readonly Action[] {
       },
       isOn: isSequenceOpen,
       run: () => {
-        const ids = [...session.store.getState().design.journeys.keys()];
-        const id = ids.find((each) => each === ui.get(selectedJourneySlice)) ?? ids[0];
+        const { design } = session.store.getState();
+        const ids = [...design.journeys.keys()];
+        const id = ids.find((each) => each === ui.get(selectedJourneySlice)) ?? numberedJourneyOf(design)?.id ?? ids[0];
         if (isSequenceOpen() || id === undefined) showDiagram(session);
         else showSequence(session, id);
       },
@@ -64,7 +66,8 @@ function journeyActions(session: Session): readonly Action[] {
       disabledReason: (state) =>
         canHighlightJourney(state) || isSequenceOpen() ? null : "Set a request rate and show metrics first.",
       run: () => {
-        const ids = [...session.store.getState().design.journeys.keys()];
+        const { design } = session.store.getState();
+        const ids = [...design.journeys.keys()];
         const next = ids.indexOf(ui.get(selectedJourneySlice) ?? "") + 1;
         // On the diagram, the last journey is followed by none.
         selectJourney(session, ids[isSequenceOpen() ? next % ids.length : next] ?? null);
