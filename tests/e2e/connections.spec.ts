@@ -7,7 +7,6 @@ import { expect, test } from "./support/test.ts";
 
 const connection = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
 
-/** Selects the arrow tool and waits for it, because the drawing tools load on first use. */
 async function selectArrowTool(page: Page): Promise<void> {
   await page.keyboard.press("a");
   await expect(page.locator('[data-tool="arrow"]')).toBeAttached();

@@ -52,12 +52,12 @@ for (const [device, createStroke] of Object.entries({ finger: createFinger, pen:
       await editor.blur();
     };
 
-    await chooseTool(page, "Add plain box", "Ellipse");
+    await chooseTool(page, "Add component or shape", "Ellipse");
     await add("Start", { x: 240, y: 240 }, { x: 400, y: 360 });
     const ellipse = componentNodes(page).first();
     const drawn = await boxOf(ellipse);
     expect(drawn).toMatchObject({ width: 160, height: 120 });
-    await chooseTool(page, "Add plain box");
+    await chooseTool(page, "Add component or shape");
     await add("Orders", { x: 700, y: 300 });
     await stroke(centerOf(await boxOf(componentNodes(page).last().locator("[data-side=left]"))), centerOf(drawn));
     await expect(connections(page)).toHaveCount(1);

@@ -34,7 +34,7 @@ export const formerLabels: readonly { readonly id: string; readonly synonyms: re
   { id: "lock", synonyms: ["Lock or unlock the selection"] },
   { id: "snapping", synonyms: ["Bring in line while dragging"] },
   { id: "nudge", synonyms: ["Move the selection by 1, with Shift by 8"] },
-  { id: "tool-box", synonyms: ["Add a plain box"] },
+  { id: "tool-box", synonyms: ["Add a plain box", "Add plain box"] },
   { id: "tool-actor", synonyms: ["Add a client"] },
   { id: "add-text", synonyms: ["Add a text"] },
   { id: "add-note", synonyms: ["Add a note"] },

@@ -32,8 +32,6 @@ export async function chooseTool(page: Page, tool: string, type?: string): Promi
   const click = (toolbar: string, name: string) =>
     page.getByRole("toolbar", { name: toolbar, exact: true }).getByRole("button", { name, exact: true }).click();
   await click("Tools", tool);
-  // These tools load on first use.
-  if (/box|container|Arrow|Pen/.test(tool)) await expect(page.locator("svg[data-tool]")).toBeAttached();
   if (type !== undefined) await click("Type to draw", type);
 }
 
@@ -47,7 +45,7 @@ export async function dragBetween(page: Page, from: Position, to: Position): Pro
 /** Draws and names a component, shape, or container between two corners, in client pixels. */
 export async function drawBox(page: Page, type: string, from: Position, to: Position, name: string): Promise<void> {
   const isBox = ["Component", "Rectangle", "Ellipse", "Diamond"].includes(type);
-  await chooseTool(page, isBox ? "Add plain box" : "Add container", type);
+  await chooseTool(page, isBox ? "Add component or shape" : "Add container", type);
   await dragBetween(page, from, to);
   await expect(page.locator(".react-flow__node").getByRole("textbox")).toBeFocused();
   await page.keyboard.type(name);

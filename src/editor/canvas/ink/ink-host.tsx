@@ -1,12 +1,13 @@
-import { Suspense, useLayoutEffect, useState } from "react";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { useLayoutEffect, useState } from "react";
+import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { inkToolOf } from "../ink-tool.ts";
+import { InkLayer } from "./ink-layer.tsx";
 
-const InkLayer = lazyComponent(async () => (await import("./ink-layer.tsx")).InkLayer, CancelTool);
-
-/** Lazily loads the drawing tools when one is selected or a stylus approaches a touch screen. */
+/**
+ * Mounts the drawing tools when one is selected or a stylus approaches a touch screen. They don't load lazily, because
+ * the first drag can start at once.
+ */
 export function InkHost({ frame }: { readonly frame: HTMLElement | null }) {
   const activeTool = useSession((state) => inkToolOf(state.tool));
   const isReadOnly = useIsReadOnly();
@@ -14,11 +15,7 @@ export function InkHost({ frame }: { readonly frame: HTMLElement | null }) {
   // The laser pointer doesn't edit the design, so it also works in read-only mode.
   const tool = isReadOnly && activeTool !== "laser" ? null : activeTool;
   if (frame === null || (tool === null && (!hasPen || isReadOnly))) return null;
-  return (
-    <Suspense fallback={null}>
-      <InkLayer frame={frame} tool={tool} />
-    </Suspense>
-  );
+  return <InkLayer frame={frame} tool={tool} />;
 }
 
 /**
@@ -33,9 +30,4 @@ function useTouchScreenStylus(frame: HTMLElement | null): boolean {
     return listen(frame, "pointerover", onPointer);
   }, [frame, hasPen]);
   return hasPen;
-}
-
-function CancelTool() {
-  const session = useSessionCommands();
-  return <FailedOverlay onClose={() => session.setTool("select")} />;
 }

@@ -40,12 +40,13 @@ export function drawArea(tools: CanvasTools, box: Box): void {
   else placeNode(tools, nodeSpec, center);
 }
 
-/** A component keeps the default size unless it's drawn this many times as wide or tall. */
-const deliberateScale = 1.4;
+/** A component snaps to the default size if both sides are this close to it, in canvas units. */
+const snapDistance = 16;
 
-/** Returns false for a slip of the pointer, or a rough outline of a default card. */
-function isDeliberateSize({ kind, variant }: NodeChoice, { width, height }: Size): boolean {
+/** Returns false for a slip of the pointer, or a close outline of a default card. */
+export function isDeliberateSize({ kind, variant }: NodeChoice, { width, height }: Size): boolean {
   if (isContainerKind(kind)) return Math.min(width, height) >= minSide;
   if (variant !== undefined) return Math.max(width, height) >= minSide / 2;
-  return Math.max(width / nodeSize.width, height / nodeSize.height) >= deliberateScale;
+  const difference = Math.max(Math.abs(width - nodeSize.width), Math.abs(height - nodeSize.height));
+  return Math.max(width, height) >= minSide && difference > snapDistance;
 }

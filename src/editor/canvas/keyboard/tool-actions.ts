@@ -13,7 +13,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
   return [
     {
       id: "tool-box",
-      name: "Add plain box",
+      name: "Add component or shape",
       group: "tools",
       shortcuts: ["R", "2"],
       keywords: ["part", "undecided"],
