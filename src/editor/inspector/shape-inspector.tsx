@@ -1,5 +1,6 @@
 import type { JSX } from "react";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -18,7 +19,11 @@ export function ShapeInspector({ design, node }: NodeProps): JSX.Element {
         <KindMenuButton design={design} node={node} label="Choose type" />
       </div>
       <FieldRow isWide>
-        <TextField label="Name" value={name} onCommit={(text) => run("Edit text", renameNode, { id, name: text })} />
+        <TextField
+          label="Name"
+          value={name}
+          onCommit={(text) => run("Edit text", withShapeGrowth(renameNode), { id, name: text })}
+        />
       </FieldRow>
       <DescriptionField node={node} />
     </InspectorFrame>

@@ -271,11 +271,11 @@ export function createEditController(options: EditControllerOptions): EditContro
   };
 }
 
-/** Whether a change only renames one item that a design has. */
+/** Whether a change only renames one item that a design has. A shape doesn't count, because its text can resize it. */
 function isRename(change: Change, design: Design): boolean {
   const [isRenamed = false, ...others] = (["nodes", "edges", "journeys"] as const).flatMap((table) =>
     (change[table]?.records ?? []).map(
-      ({ before, after }) => after && before?.name !== after.name && design[table].has(after.id),
+      ({ before, after }) => after && !("shape" in after) && before?.name !== after.name && design[table].has(after.id),
     ),
   );
   return isRenamed && others.length === 0;

@@ -3,6 +3,7 @@ import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
 import { type Style, type StyleKey, type StyleValue, styleValues } from "#src/core/design/style/style.ts";
+import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { type Action, requireEditable } from "./actions.ts";
 import type { Session, SessionState } from "./session.ts";
@@ -65,7 +66,11 @@ function changeLabel(key: StyleKey, option: StyleOption): string {
 export function styleSelection(session: Session, key: StyleKey, option: StyleOption): void {
   const { selectedNodes, selectedEdges } = session.store.getState();
   const ids = [...selectedNodes, ...selectedEdges];
-  session.runOrNotify(changeLabel(key, option), setStyle, { ids, style: { [key]: option }, kinds: kindDirectory });
+  session.runOrNotify(changeLabel(key, option), withShapeGrowth(setStyle), {
+    ids,
+    style: { [key]: option },
+    kinds: kindDirectory,
+  });
 }
 
 /** Returns one action for each value of each style property. Running an action that's on restores the default. */

@@ -1,6 +1,7 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import { layoutText, textFonts, wordCount } from "#src/core/design/geometry/layout-text.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { StyleValue } from "#src/core/design/style/style.ts";
@@ -26,6 +27,29 @@ export function shapeTextBox({ shape = "rectangle" }: DesignNode, box: Box): Box
   return { ...box, x: box.x + (box.width - width) / 2, width };
 }
 
+const shapeText = ({ name, description }: DesignNode): string => joinNonEmpty([name, description], "\n");
+
+/** Each outline is about |x|^n + |y|^n = 1 for this n. */
+const outlineExponents = { rectangle: 20, ellipse: 2, diamond: 1 } as const;
+
+/** A longer word, such as a URL, can break. */
+const maxWordEms = 14;
+
+/** Returns true if a shape's text stays inside its outline without breaking a word. */
+export function fitsShapeText(node: DesignNode, box: Box): boolean {
+  const { shape = "rectangle", textSize = "small", align = "center" } = node;
+  const [text, font, exponent] = [shapeText(node), textFonts[textSize], outlineExponents[shape]];
+  const { width } = shapeTextBox(node, box);
+  const layout = layoutText(text, font, width);
+  const wideLayout = layoutText(text, font, Math.max(width, maxWordEms * font.size));
+  if (wordCount(layout) > wordCount(wideLayout)) return false;
+  return layout.lines.every((line) => {
+    const x = (align === "center" ? line.width : width) / box.width;
+    const y = (Math.abs(2 * line.y - layout.height) + line.size) / box.height;
+    return x ** exponent + y ** exponent <= 1;
+  });
+}
+
 /** Draws a shape's outline, and then its text. */
 export function shapeMarks(node: DesignNode, box: Box, palette: DiagramPalette): Mark[] {
   const { shape = "rectangle", highlight, dash = "solid", textSize, align = "center" } = node;
@@ -38,9 +62,8 @@ export function shapeMarks(node: DesignNode, box: Box, palette: DiagramPalette):
     ellipse: mark("ellipse", { cx: x, cy: y, rx, ry, ...paint }),
     diamond: mark("path", { d: `M${x} ${box.y}l${[rx, ry, -rx, ry, -rx, -ry].join(" ")}Z`, ...paint }),
   };
-  const text = joinNonEmpty([node.name, node.description], "\n");
   const options = { textSize, align, ink: palette.ink, isCentered: true };
-  return [outlines[shape], ...textMarks(text, shapeTextBox(node, box), options, palette)];
+  return [outlines[shape], ...textMarks(shapeText(node), shapeTextBox(node, box), options, palette)];
 }
 
 export interface ContainerAppearance {

@@ -1,7 +1,8 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { lastInteger } from "#src/core/util/numbers.ts";
 import type { Annotation } from "../document.ts";
 import type { Size } from "./box.ts";
-import { layoutText, type TextFont, type TextLayout, textFonts } from "./layout-text.ts";
+import { layoutText, type TextFont, type TextLayout, textFonts, wordCount } from "./layout-text.ts";
 import { truncateToWidth } from "./wrap-text.ts";
 
 export const annotationPadding = {
@@ -76,6 +77,16 @@ function measure(annotation: Annotation): Measured {
 /** Returns the size of the content, or else the set or default size with the height increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {
   return measure(annotation).size;
+}
+
+/** Returns the largest scale for `fitAnnotationText` that cuts no text and breaks no word, up to a font size. */
+export function wholeTextScale(annotation: Annotation, box: Size, maxFontSize: number): number {
+  const { size } = textFonts.small;
+  const isWhole = (fontSize: number): boolean => {
+    const layout = fitAnnotationText(annotation, box, fontSize / size);
+    return paddedHeight(annotation, layout) <= box.height && wordCount(layout) <= wordCount(measure(annotation).layout);
+  };
+  return lastInteger(size, maxFontSize, isWhole) / size;
 }
 
 /**

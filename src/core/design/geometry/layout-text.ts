@@ -68,6 +68,12 @@ export function layoutText(markdown: string, font: TextFont, width: number, fits
   return layout;
 }
 
+/** A word that's broken across lines counts once for each line. */
+export function wordCount({ lines }: TextLayout): number {
+  const texts = lines.map(({ runs }) => runs.map(({ text }) => text).join(""));
+  return texts.join(" ").split(/\s+/).length;
+}
+
 const hasPanel = ({ type }: Block): boolean => type === "table" || type === "code";
 
 function addBlocks(layout: TextLayout, blocks: readonly Block[], column: Column): void {

@@ -1,14 +1,23 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { cardHeightFor } from "#src/core/appearance/card-content.ts";
-import { mapRecords, nonBlank, rejectUnknownId, withField } from "#src/core/design/commands/command-result.ts";
+import { fitsShapeText } from "#src/core/appearance/marks/box-marks.ts";
+import {
+  applyEach,
+  type CommandResult,
+  mapRecords,
+  nonBlank,
+  rejectUnknownId,
+  withField,
+} from "#src/core/design/commands/command-result.ts";
 import { setNodeField, updateRecord } from "#src/core/design/commands/edit-record.ts";
 import { resizeContainer } from "#src/core/design/commands/resize-container.ts";
 import { growAncestors, resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
-import type { Annotation, Command, DesignNode, Position } from "#src/core/design/document.ts";
-import { type Size, translate } from "#src/core/design/geometry/box.ts";
+import type { Annotation, Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
+import { type Box, type Size, translate } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -51,11 +60,43 @@ export const resizeItem: Command<ResizeItemArgs> = (design, args) => {
   return resized.ok ? succeed(growAncestors(resized.value, [id], kinds)) : resized;
 };
 
+/** Both sides grow by multiples of this, so a circle stays round and on the grid. */
+const growthStep = 16;
+const maxGrownWidth = 2000;
+
+function growShape(design: Design, node: DesignNode): CommandResult {
+  const { width, height } = node.size ?? nodeSize;
+  const boxAt = (steps: number): Box => ({
+    x: 0,
+    y: 0,
+    width: width + steps * growthStep,
+    height: height + steps * growthStep,
+  });
+  const isTooSmall = (steps: number): boolean =>
+    boxAt(steps).width < maxGrownWidth && !fitsShapeText(node, boxAt(steps));
+  if (!isTooSmall(0)) return succeed(design);
+  return resizeItem(design, { id: node.id, size: boxAt(lastInteger(0, maxGrownWidth, isTooSmall) + 1) });
+}
+
+/** Extends a command, so that a shape whose text or text size it changes grows about its center to fit. */
+export function withShapeGrowth<Args>(command: Command<Args>): Command<Args> {
+  return (design, args) => {
+    const outcome = command(design, args);
+    if (!outcome.ok) return outcome;
+    const edited = [...outcome.value.nodes.values()].filter((node) => {
+      const before = design.nodes.get(node.id);
+      return isShape(node) && (node.name !== before?.name || node.textSize !== before?.textSize);
+    });
+    return applyEach(outcome.value, edited, growShape);
+  };
+}
+
 /** Sets a description. The card grows to fit it, and shrinks again unless the user chose its height. */
 export const setDescription: Command<{ readonly id: string; readonly text: string }> = (design, { id, text }) => {
   const node = design.nodes.get(id);
   const described = setNodeField(design, id, "description", nonBlank(text));
-  if (!described.ok || node === undefined || isShape(node)) return described;
+  if (!described.ok || node === undefined) return described;
+  if (isShape(node)) return growShape(described.value, { ...node, description: text });
   const { width, height } = node.size ?? nodeSize;
   const isFitted = height === cardHeightFor(node.description, width);
   return resizeItem(described.value, { id, size: { width, height: isFitted ? 0 : height } });

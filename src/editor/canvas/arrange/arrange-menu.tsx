@@ -7,6 +7,7 @@ import type { Position } from "#src/core/design/document.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
+import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
@@ -134,7 +135,7 @@ function copyPropertiesActions(session: Session): readonly Action[] {
         if (copied === undefined) return;
         const ids = idsOf(selectedItems(state()));
         const label = `Paste properties to ${describeItems(state().design, ids)}`;
-        session.runOrNotify(label, pasteStyle, { ids, from: copied, kinds: kindDirectory });
+        session.runOrNotify(label, withShapeGrowth(pasteStyle), { ids, from: copied, kinds: kindDirectory });
       },
     },
   ];

@@ -1,10 +1,16 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactNode, Suspense, useEffect, useMemo } from "react";
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import { annotationTextMarks, bodyMarks, leaderMark, textInkOf } from "#src/core/appearance/marks/annotation-marks.ts";
 import { canvasPalette } from "#src/core/appearance/palette.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation } from "#src/core/design/document.ts";
-import { annotationFontOf, fitsContent, maxTextEms } from "#src/core/design/geometry/annotation-text.ts";
+import {
+  annotationFontOf,
+  fitsContent,
+  maxTextEms,
+  wholeTextScale,
+} from "#src/core/design/geometry/annotation-text.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -14,6 +20,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import styles from "../annotation.module.css";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { textLevelOf } from "../detail-levels.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
 import { Marks } from "../marks.tsx";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
@@ -33,18 +40,25 @@ export const AnnotationNode = memo(function AnnotationNode({
   width = 0,
   height = 0,
 }: NodeProps<Flow>) {
-  const isEditing = useCanvas((state) => state.renaming === id);
   const { record } = data;
   const { type, text = "" } = record;
+  const level = useCanvas(({ renaming, size }) => {
+    if (renaming === id) return null;
+    return type === "note" ? textLevelOf(size) : "whole";
+  });
+  const isEditing = level === null;
+  // Zoomed out, a note's text grows with the names of components, and stays a little smaller.
+  const maxFontSize = cardScales[level ?? "whole"].fontSize - 2;
   const title = capitalize(annotationLabels[type]);
   const isDimmed = useIsDimmed(id);
   // A node renders on every frame of a drag.
   const drawing = useMemo(() => {
     if (record.type === "image") return null;
     const box = { x: 0, y: 0, width, height };
-    const words = isEditing ? [] : annotationTextMarks(record, box, canvasPalette);
+    const scale = wholeTextScale(record, box, maxFontSize);
+    const words = isEditing ? [] : annotationTextMarks(record, box, canvasPalette, scale);
     return <Marks marks={[...bodyMarks(record, box, canvasPalette), ...words]} />;
-  }, [record, width, height, isEditing]);
+  }, [record, width, height, isEditing, maxFontSize]);
   const description = useMemo(() => plainText(text), [text]);
   return (
     <>

@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactElement, useEffect, useRef } from "react"
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
+import { setDescription, withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
@@ -28,7 +28,7 @@ export function NodeTextEditor({ node, field, style }: NodeTextEditorProps): Rea
     committedText: node[field] ?? "",
     commit: (next) =>
       isName
-        ? session.run("Edit text", renameNode, { id, name: next.replaceAll("\n", " ") })
+        ? session.run("Edit text", withShapeGrowth(renameNode), { id, name: next.replaceAll("\n", " ") })
         : session.run("Edit description", setDescription, { id, text: next }),
     onLeave: () => canvas.setState({ renaming: null }),
   });
