@@ -1,16 +1,17 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
+import { joinDetails } from "./export-labeler.ts";
 
 /**
  * Builds the one label that draw.io and Excalidraw allow for a shape: the name, and then the details in brackets. The
- * record lists the details, so that importing can tell them from the name.
+ * record lists the details, so that importing can tell them from the name. If the user edits them, only the brackets can.
  */
-export function addDetails(name: string, details: string, record: object, separator = "\n") {
+export function addDetails(name: string, details: string, record: object) {
   if (details === "") return { label: name, record };
-  const exportedDetails = `[${toSingleLine(details)}]`;
+  const exportedDetails = `[${toSingleLine(joinDetails(details))}]`;
   return {
-    label: name === "" ? exportedDetails : name + separator + exportedDetails,
+    label: name === "" ? exportedDetails : `${name}\n${exportedDetails}`,
     record: { ...record, exportedDetails },
   };
 }

@@ -6,15 +6,17 @@ import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import { attachedItemId } from "#src/core/design/annotations.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { without } from "#src/core/design/commands/command-result.ts";
-import type { Position } from "#src/core/design/document.ts";
+import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type StyledItem, styleValueOf } from "#src/core/design/style/item-style.ts";
 import { definedFields, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { diagramAppearance } from "../svg/diagram-appearance.ts";
 import { addDetails } from "./bracketed-details.ts";
 import type { DrawnStyle } from "./drawing/drawn-style.ts";
 import { buildOutline, type OutlineNode, type ShapeClass } from "./export-outline.ts";
@@ -58,16 +60,24 @@ export function buildExportCanvas(input: ExportInput) {
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
   const byId = keyBy(nodes, (outlineNode) => outlineNode.node.id);
+  const appearance = diagramAppearance(design, catalog, input.report, collapsedViewOf(design), {
+    hasBlankMetrics: true,
+  });
+  const subtitleOf = (node: DesignNode): string => {
+    const kind = catalog.get(node.kind);
+    return kind?.isContainer === false && kind.id !== "undecided" ? appearance.drawnCard(node, kind).card.subtitle : "";
+  };
   const placed = [...scene.containers.map(({ id, box }) => [id, box] as const), ...scene.nodeBoxes];
   const shapes = placed.flatMap(([id, box]) => {
     const outlineNode = byId.get(id);
-    return outlineNode === undefined ? [] : [toNodeShape(outlineNode, box)];
+    return outlineNode === undefined ? [] : [toNodeShape(outlineNode, box, subtitleOf(outlineNode.node))];
   });
 
   const routes = routeScene(scene, catalog);
   const steps = edgeStepNumbers(input.design, catalog);
-  const arrows = edges.map(({ key, edge, source, target, strokeStyle, details }): ExportArrow => {
+  const arrows = edges.map(({ key, edge, source, target, strokeStyle }): ExportArrow => {
     const exportedStep = steps.has(edge.id) ? `(${steps.get(edge.id)})` : undefined;
+    const details = appearance.drawnEdge({ ...edge, name: "" }, 1, true).label?.text ?? "";
     const { label, record } = addDetails(edge.name ?? "", details, { ...edge, exportedStep });
     const dash = strokeStyle === "double" ? "solid" : strokeStyle;
     const style = styleOf(edge, { line: "elbow", heads: "end", dash });
@@ -106,9 +116,8 @@ export function buildExportCanvas(input: ExportInput) {
   };
 }
 
-function toNodeShape({ key, name, type, details, form, parent, node }: OutlineNode, box: Box): ExportShape {
-  const isZone = form === "zone";
-  const { label, record } = addDetails(name, details, node, isZone ? " " : "\n");
+function toNodeShape({ key, name, type, form, parent, node }: OutlineNode, box: Box, details: string): ExportShape {
+  const { label, record } = addDetails(name, details, node);
   return {
     key,
     label: node.description === undefined ? label : `${label}\n\n${node.description}`,
@@ -117,7 +126,7 @@ function toNodeShape({ key, name, type, details, form, parent, node }: OutlineNo
     form,
     parent,
     box,
-    style: styleOf(node, { align: isZone ? "left" : "center" }),
+    style: styleOf(node, { align: form === "zone" ? "left" : "center" }),
   };
 }
 

@@ -36,10 +36,12 @@ describe.each([
   ["draw.io", writeDrawio(input), /EdgeStyle;dashed=1/g],
   ["Excalidraw", writeExcalidraw(input), /"strokeStyle": "dashed"/g],
   ["Structurizr", writeStructurizr(input), /"asynchronous,/g],
-])("%s", (_, text, asyncMark) => {
-  test("shows types, counts, conditions, and async connections", () => {
-    const details = ["Service, 4 instances", "Relational database, 8 shards × 2 replicas", "on cache miss"];
-    for (const detail of [...details, "writes only, timeout 2 s", "replication"]) expect(text).toContain(detail);
+])("%s", (format, text, asyncMark) => {
+  test("shows counts, conditions, and async connections", () => {
+    const details = ["draw.io", "Excalidraw"].includes(format)
+      ? ["[4 instances]", "[8 shards × 2 replicas]"]
+      : ["Service, 4 instances", "Relational database, 8 shards × 2 replicas", "on cache miss", "replication"];
+    for (const detail of [...details, "writes only, timeout 2 s"]) expect(text).toContain(detail);
     // The worker's connection has no mode of its own.
     expect(text.match(asyncMark)).toHaveLength(2);
   });
@@ -85,15 +87,28 @@ test.each([
 });
 
 test.each([
-  ["renamed", "Orders&#10;[Service, 4 instances]", "Orders", false],
+  ["renamed", "Orders&#10;[4 instances]", "Orders", false],
   ["stripped of its details", "API", "API", false],
-  ["extended after its details", "API&#10;[Service, 4 instances] v2", "API v2", false],
-  ["given another count", "API&#10;[Service, 9 instances]", "API", true],
+  ["extended after its details", "API&#10;[4 instances] v2", "API v2", false],
+  ["given another count", "API&#10;[9 instances]", "API", true],
 ])("imports a shape that was %s", (_, label, name, hasWarning) => {
-  const read = open("a.drawio", writeDrawio(input).replace("API&#10;[Service, 4 instances]", label));
+  const read = open("a.drawio", writeDrawio(input).replace("API&#10;[4 instances]", label));
   expect(read.value.nodes.get("api")).toMatchObject({ name, settings: { instances: 4 } });
   expect(JSON.stringify(read.notes ?? []).includes("text in brackets")).toBe(hasWarning);
   expect(printDesignFile(read.value)).not.toContain("exportedDetails");
+});
+
+test("draw.io labels omit the types, defaults, and guesses that the canvas omits", () => {
+  const quiet = open("a.line.txt", "users 100/s -> api x2 -> redis, postgres, stripe, foo (undecided)").value;
+  const labels = writeDrawio({ design: quiet, report: reportOf(quiet) }).match(/(?<=label=")[^"]+/g);
+  expect(labels).toEqual([
+    "Users",
+    "API&#10;[2 instances]",
+    "Redis&#10;[80% hit rate]",
+    "PostgreSQL",
+    "Stripe&#10;[limit 100/s]",
+    "Foo",
+  ]);
 });
 
 test("Compose export uses each product's image, and a placeholder only for the user's code", () => {

@@ -30,7 +30,7 @@ export interface EdgeLabel {
 }
 
 /**
- * Decides what every export to a diagram tool shows besides names. The report provides inferred counts, modes, and
+ * Decides what an export to a diagram language shows besides names. The report provides inferred counts, modes, and
  * conditions. `chart/exported-labels.ts` reads the text back.
  */
 export function createExportLabeler(design: Design, catalog: Catalog, report: AnalysisReport | null) {

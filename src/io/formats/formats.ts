@@ -63,7 +63,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     title: "draw.io",
     extension: "drawio",
     preserves:
-      "The diagram with types, counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
+      "The diagram with counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
     loses: "Gauges and metrics. Freehand strokes and images aren't shown in draw.io.",
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
     reader: { folder: "drawio", order: 1, fileTypes: [".drawio", ".xml"] },
@@ -72,7 +72,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     title: "Excalidraw",
     extension: "excalidraw",
     preserves:
-      "The diagram with types, counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
+      "The diagram with counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
     loses: "Gauges and rates. Freehand strokes and images aren't shown in Excalidraw.",
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
     reader: { folder: "excalidraw", order: 2, fileTypes: [".excalidraw"] },
