@@ -10,6 +10,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { connectionName, nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { routedSettings } from "#src/core/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
@@ -99,21 +100,23 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
           onCommit={(name) => run(`Label ${edgeName}`, renameEdge, { id: edge.id, name })}
         />
       </FieldRow>
-      <FieldRow>
-        <SwitchField
-          label="Display only"
-          hint={isDisplayOnly ? (reason ?? explanation) : undefined}
-          checked={isDisplayOnly}
-          disabled={reason !== null}
-          onChange={(drawnOnly) =>
-            run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, setDrawnOnly, {
-              id: edge.id,
-              drawnOnly,
-              kinds: kindDirectory,
-            })
-          }
-        />
-      </FieldRow>
+      {touchesShape(design, edge) ? null : (
+        <FieldRow>
+          <SwitchField
+            label="Display only"
+            hint={isDisplayOnly ? (reason ?? explanation) : undefined}
+            checked={isDisplayOnly}
+            disabled={reason !== null}
+            onChange={(drawnOnly) =>
+              run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, setDrawnOnly, {
+                id: edge.id,
+                drawnOnly,
+                kinds: kindDirectory,
+              })
+            }
+          />
+        </FieldRow>
+      )}
     </div>
   );
 }

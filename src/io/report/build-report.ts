@@ -1,3 +1,4 @@
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { deploymentSection } from "./describe-components.ts";
 import { type Block, type Blocks, heading, type ReportDocument } from "./document.ts";
 import { estimateHeight } from "./estimate-height.ts";
@@ -52,7 +53,7 @@ const minRisks = 5;
 export function buildReport(context: ReportContext, { isFull = false }: ReportOptions = {}): ReportDocument {
   const page = firstPage(context);
   // Smaller diagrams usually print with their counts.
-  const isLarge = page.diagramPage.length > 0 || context.design.nodes.size > 12;
+  const isLarge = page.diagramPage.length > 0 || withoutShapes(context.design).nodes.size > 12;
   const deployment = isFull || isLarge ? deploymentSection(context, isFull ? Number.POSITIVE_INFINITY : 40) : [];
   const layOut = (fraction: number, sequences: SequenceDetail, questionTables: QuestionDetail, risks = minRisks) => {
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);

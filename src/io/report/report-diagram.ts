@@ -2,6 +2,7 @@ import { colorProperties } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
@@ -75,7 +76,7 @@ function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiag
   return {
     name,
     flowchart: flowchart ?? "",
-    alt: `${design.name}, ${design.nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
+    alt: `${design.name}, ${withoutShapes(design).nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };
 }
 
