@@ -11,6 +11,7 @@ import { rateGuesses } from "./rate-guesses.ts";
 
 /**
  * Returns a sentence for each guess that an edit changed on an item that it didn't touch and that already had traffic.
+ * If a connection's new label caused them, that connection's guess comes first.
  * @param edited the design after the edit, with its earlier guesses
  * @param after the design with its updated guesses
  */
@@ -30,15 +31,20 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
     const labels = componentGuesses(edited, old).map(({ label }) => label);
     return componentGuesses(after, node).filter(({ label }) => !labels.includes(label));
   });
-  const connections = [...after.edges.values()].flatMap((edge) => {
+  const changedGuess = (edge: DesignEdge): { subject: string; label: string } | [] => {
     const old = edited.edges.get(edge.id);
-    if (old === undefined || old === edge || !isUntouched("edges", edge.id)) return [];
+    if (old === undefined || old === edge) return [];
     const journeys = traffic().get(edge.source) ?? [];
     if (journeys.every((journey) => sameJson(effectOn(old, journey), effectOn(edge, journey)))) return [];
     const label = formatGuessedTraffic(after, guessedTraffic(after, edge, undefined)) || "every request";
     return { subject: `${nodeName(after, edge.source)} → ${nodeName(after, edge.target)}`, label };
-  });
-  return [...rates, ...connections, ...components].map(
+  };
+  const edges = [...after.edges.values()];
+  const connections = edges.filter(({ id }) => isUntouched("edges", id)).flatMap(changedGuess);
+  const elsewhere = [...rates, ...connections, ...components];
+  if (elsewhere.length === 0) return [];
+  const relabeled = edges.filter(({ id, name }) => before.edges.has(id) && before.edges.get(id)?.name !== name);
+  return [...relabeled.flatMap(changedGuess), ...elsewhere].map(
     ({ subject, label }) => `The guess for ${subject} is now “${label}”.`,
   );
 }

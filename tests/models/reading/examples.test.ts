@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { editDesign } from "#src/api/edit-design.ts";
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { callRates, idleReport } from "#tests/support/call-rates.ts";
@@ -79,6 +80,36 @@ test("leaves a journey where it was if a new journey changes the router's guesse
   const { design } = editDesign(before, { text: "users writes 10/s" });
   read([], design).expectRate("gateway", "catalog service", 50);
   read([], design).expectRate("gateway", "checkout service", 60);
+});
+
+describe("a write label on one of a router's branches", () => {
+  function labelOrders(sibling: string) {
+    const shop = "users reads 180/s writes 20/s -> gateway -> menu service, order service";
+    const { session, state } = openSession(sketchFrom(`${shop}; gateway -> ${sibling}`));
+    session.run("Rename", renameEdge, { id: "gateway-to-order-service", name: "Place order" });
+    return state();
+  }
+
+  test.each([
+    ["payments service", "payments service"],
+    ["alpha service -> stripe, alpha db", "stripe"],
+    ["alpha lb -> alpha service -> stripe, alpha db", "stripe"],
+    ["alpha service -> queue -> worker -> sendgrid", "sendgrid"],
+  ])("leaves writes to a sibling with a side effect: %s", (sibling, target) => {
+    const { expectRate } = read([sibling], labelOrders(sibling).design);
+    expectRate("gateway", "order service", 10);
+    expectRate(null, target, 10);
+  });
+
+  test("takes all writes from siblings without side effects", () => {
+    read([], labelOrders("alpha service -> alpha db").design).expectRate("gateway", "order service", 20);
+  });
+
+  test("comes first in the notice of changed guesses", () => {
+    expect(labelOrders("alpha service").notice?.text).toBe(
+      "The guess for Gateway → Order service is now “writes only”. 2 other guesses changed too.",
+    );
+  });
 });
 
 test("undoes an edit from the notice of a changed guess", () => {

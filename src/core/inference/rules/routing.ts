@@ -187,10 +187,19 @@ function guessByServiceName(visit: Visit, services: readonly SketchEdge[]): void
     ({ values, rules }) =>
       values.get("condition") === "write" && (rules.get("condition") === "label" || services.length === 2),
   );
-  if (forwards(visit.node) && writing.length > 0)
-    for (const edge of services)
-      if (writing.every(({ target }) => baseName(target.name) !== baseName(edge.target.name)))
-        restrict(visit, edge, "read", "service-name");
+  if (!forwards(visit.node) || writing.length === 0) return;
+  const isLabeled = writing.some(({ rules }) => rules.get("condition") === "label");
+  for (const edge of services) {
+    if (isLabeled && needsWrites(edge)) continue;
+    if (writing.every(({ target }) => baseName(target.name) !== baseName(edge.target.name)))
+      restrict(visit, edge, "read", "service-name");
+  }
+}
+
+/** Returns true if a branch has a side effect, which every read would trigger if the branch got no writes. */
+function needsWrites(edge: SketchEdge): boolean {
+  const branch = [...depthsFrom([edge.target], leadsToBackend).keys()];
+  return isSideEffect(edge) || branch.some(({ outgoing }) => outgoing.some(isSideEffect));
 }
 
 /**
