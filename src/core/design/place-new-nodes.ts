@@ -3,10 +3,10 @@ import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./doc
 import { annotationSize } from "./geometry/annotation-text.ts";
 import { type Box, offsetBetween, roundPoint, type Size, topLeftOf, translate, zeroPoint } from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import { originIn } from "./geometry/shown-size.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { PlacementDraft } from "./layout/placement-draft.ts";
-import { originIn } from "./geometry/shown-size.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport } from "./placement-cost.ts";
 import { ancestorsOf } from "./queries.ts";

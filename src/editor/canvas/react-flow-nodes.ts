@@ -62,7 +62,7 @@ function reuseIfUnchanged(
   previous: ReadonlyMap<string, FlowNode>,
   record: DesignNode | Annotation,
   isSelected: boolean,
-  zIndex = layers.component,
+  zIndex: number = layers.component,
 ): FlowNode | undefined {
   const before = previous.get(record.id);
   return before?.data.record === record && before.selected === isSelected && before.zIndex === zIndex

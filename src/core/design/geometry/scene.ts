@@ -1,7 +1,6 @@
 import { ascending, definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { shownSize } from "./shown-size.ts";
 import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
@@ -11,6 +10,7 @@ import { zeroPoint } from "./box.ts";
 import { collapsedViewOf } from "./collapsed-view.ts";
 import { arrowBoxes, arrowRoute } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
+import { shownSize } from "./shown-size.ts";
 
 /** The geometry of a diagram, in absolute canvas units. Items that a collapsed group hides have no box. */
 export interface Scene {

@@ -1,12 +1,12 @@
 import { maxOf } from "#src/core/util/collections.ts";
 import type { DesignNode, Position } from "../document.ts";
+import type { IsContainer } from "../kind-directory.ts";
+import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import type { Box, Size } from "./box.ts";
 import { zeroPoint } from "./box.ts";
 import { collapsedSize } from "./collapsed-view.ts";
 import { titleIconWidth, titleInset, titleSizes } from "./container-title.ts";
 import { textWidth } from "./text-width.ts";
-import type { IsContainer } from "../kind-directory.ts";
-import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 
 /** Returns the size that a node takes up among its siblings. A collapsed container takes up one card. */
 export function shownSize(node: DesignNode, isContainer: IsContainer): Size {

@@ -3,6 +3,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
 import { labelShapes, stepSize } from "../geometry/label-shapes.ts";
+import { minContainerWidth, shownSize } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, tightGaps } from "../node-sizes.ts";
 import {
@@ -15,7 +16,6 @@ import {
   isOpenGroup,
   type Twins,
 } from "./grid-graph.ts";
-import { minContainerWidth, shownSize } from "../geometry/shown-size.ts";
 
 /** A distance before and after an item on one axis. */
 interface Margin {

@@ -1,6 +1,7 @@
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import type { Design, Position } from "../document.ts";
 import type { Box, Size } from "../geometry/box.ts";
+import { originIn, sizeAround } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { defaultLayoutTarget, emptyContainerSize } from "../node-sizes.ts";
 import type { Placements } from "../placements.ts";
@@ -14,7 +15,6 @@ import { findChains, flowPreferences, sortInterchangeableCards } from "./grid-pr
 import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
 import { packBlocks } from "./pack-blocks.ts";
-import { originIn, sizeAround } from "../geometry/shown-size.ts";
 
 /** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
 export type Placement = Required<Placements>;

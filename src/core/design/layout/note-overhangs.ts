@@ -1,8 +1,8 @@
 import type { Design } from "../document.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
+import { shownSize } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import type { Overhang } from "./grid-boxes.ts";
-import { shownSize } from "../geometry/shown-size.ts";
 
 /** Returns how far each node's pinned notes extend beyond it, by node ID. */
 export function noteOverhangs({ nodes, annotations }: Design, isContainer: IsContainer): ReadonlyMap<string, Overhang> {

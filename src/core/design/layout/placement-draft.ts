@@ -2,11 +2,11 @@ import { groupBy, maxOf, minOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, DesignNode, Position } from "../document.ts";
 import { type Box, type Size, translate, zeroPoint } from "../geometry/box.ts";
+import { originIn, shownSize, sizeAround } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { emptyContainerSize, rowGap } from "../node-sizes.ts";
 import { resolveOverlaps } from "../resolve-overlaps.ts";
 import { gridLayout } from "./grid-layout.ts";
-import { originIn, shownSize, sizeAround } from "../geometry/shown-size.ts";
 
 /** A placement that's built one container at a time, innermost first. */
 export class PlacementDraft {

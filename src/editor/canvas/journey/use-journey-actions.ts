@@ -1,5 +1,5 @@
-import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { useMemo } from "react";
+import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";

@@ -2,9 +2,9 @@ import type { ElkNode } from "elkjs/lib/elk-api.js";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
 import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
+import { minContainerWidth, shownSize } from "#src/core/design/geometry/shown-size.ts";
 import { endpointsInLayoutOrder, type FlowDirection } from "#src/core/design/layout/flow-direction.ts";
 import type { Placement } from "#src/core/design/layout/grid-layout.ts";
-import { minContainerWidth, shownSize } from "#src/core/design/geometry/shown-size.ts";
 import { columnGap, containerPadding, nodeSize, rowGap } from "#src/core/design/node-sizes.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 
