@@ -58,7 +58,7 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
       <span id={descriptionId(id)} hidden>
         {text === "" ? typeLabel : `${typeLabel}: ${text}`}
       </span>
-      <EdgeAnchor className={styles["anchor"]} />
+      <EdgeAnchor />
       <svg className={styles["drawing"]} aria-hidden="true">
         <g
           className={classNames(

@@ -75,7 +75,7 @@ export const ContainerNode = memo(function ContainerNode({
         <span id={descriptionId(id)} hidden>
           {describeContainerForScreenReader(record, descendantCount, severity)}
         </span>
-        <EdgeAnchor className={styles["anchor"]} />
+        <EdgeAnchor />
         <svg className={styles["body"]} aria-hidden="true">
           {hasNoTitle ? null : <Marks marks={[body]} />}
           <rect className={styles["rim"]} width={width} height={height} rx={16} />

@@ -4,7 +4,6 @@ import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
-import styles from "../nodes/node.module.css";
 import type { DesignFlowNode, FlowEdge } from "../react-flow-nodes.ts";
 
 type CollapsedGroups = typeof import("./collapsed-groups.ts").collapsedGroups;
@@ -22,7 +21,7 @@ export function CollapsedNode(props: NodeProps<DesignFlowNode>): JSX.Element {
   const loaded = useUi(loadedSlice);
   return (
     <>
-      <EdgeAnchor className={styles["anchor"]} />
+      <EdgeAnchor />
       {loaded && <loaded.GroupCard record={props.data.record} selected={props.selected} />}
     </>
   );

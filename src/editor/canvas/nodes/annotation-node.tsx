@@ -65,7 +65,7 @@ export const AnnotationNode = memo(function AnnotationNode({
       <span id={descriptionId(id)} hidden>
         {text === "" ? title : `${title}: ${description}`}
       </span>
-      <EdgeAnchor className={styles["anchor"]} />
+      <EdgeAnchor />
       <div
         className={classNames(
           styles["annotation"],

@@ -40,8 +40,8 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
   const hasNote = note !== undefined && level !== "least" && level !== "tiny";
   const [visibleCaption, lastLine] = hasNote ? [note, ""] : [content.caption, content.lastLine];
   const isShortened = layout.isTruncated || visibleCaption !== caption;
-  const tilePosition = { "--tile-x": `${tile?.x}px`, "--tile-y": `${tile?.y}px` } as CSSProperties;
-  const column: CSSProperties = { left: text.x, textAlign: content.isStacked ? "center" : "left" };
+  const tilePosition = tile ? ({ "--tile-x": `${tile.x}px`, "--tile-y": `${tile.y}px` } as CSSProperties) : undefined;
+  const column: CSSProperties = { marginLeft: text.x, textAlign: content.isStacked ? "center" : "left" };
   return (
     <div
       className={styles["header"]}
@@ -49,7 +49,7 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
       title={isShortened ? joinNonEmpty([name, caption, zones], "\n") : undefined}
     >
       {tile && <ComponentTile kind={node.kind} node={node} size={tile.width} className={styles["tile"]} />}
-      <span className={styles["text"]} style={{ ...column, top: text.y, width: text.width, height: text.height }}>
+      <span className={styles["text"]} style={{ ...column, marginTop: text.y, width: text.width, height: text.height }}>
         {editing === "name" ? (
           <NameEditor id={node.id} name={name} className={styles["editor"]} />
         ) : (

@@ -35,7 +35,6 @@ import styles from "./card.module.css";
 import { CardHeader } from "./card-header.tsx";
 import { CardMetrics, StepMetrics } from "./card-metrics.tsx";
 import { CardTagLabel } from "./card-tag.tsx";
-import nodeStyles from "./node.module.css";
 import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
 import { ShapeBody } from "./shape-body.tsx";
@@ -69,7 +68,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
   const hasHandles = !dragging && (isExpanded || textLevelOf(size) !== "tiny");
   const handles = (
     <>
-      <EdgeAnchor className={nodeStyles["anchor"]} />
+      <EdgeAnchor />
       {hasHandles && <ConnectionHandles id={id} selected={selected} />}
       {hasHandles && selected && <Resizer record={data.record} />}
     </>
