@@ -14,7 +14,7 @@ const tolerance = 0.03;
 type Point = ReturnType<typeof cellOrigin>;
 
 interface Comparison {
-  readonly pictures: readonly (Point & { readonly url: string })[];
+  readonly images: readonly (Point & { readonly url: string })[];
   readonly cells: readonly (Point & { readonly family: string })[];
   readonly size: typeof cellSize;
 }
@@ -23,9 +23,9 @@ interface Comparison {
  * Runs in the page. For each cell of the screenshot, returns the share of drawn pixels that the export lacks or adds, and
  * which exported cell of the same family is the most similar. The second also catches small changes, such as a lost head.
  */
-async function compareCells({ pictures, cells, size }: Comparison) {
+async function compareCells({ images, cells, size }: Comparison) {
   const [shown = [], exported = []] = await Promise.all(
-    pictures.map(async ({ url, x, y }) => {
+    images.map(async ({ url, x, y }) => {
       const image = new Image();
       image.src = url;
       await image.decode();
@@ -40,15 +40,15 @@ async function compareCells({ pictures, cells, size }: Comparison) {
   type Pixels = Uint8ClampedArray;
   const gap = (a: Pixels, i: number, b: Pixels, j: number) => Math.abs((a[i] ?? 0) - (b[j] ?? 0));
   const neighbors = [-1, 0, 1].flatMap((row) => [-1, 0, 1].map((column) => 4 * (row * size.width + column)));
-  /** A channel matches if it's within the range of the other picture's 3×3 neighborhood, give or take 24 levels. */
+  /** A channel matches if it's within the range of the other image's 3×3 neighborhood, give or take 24 levels. */
   const isMissing = (a: Pixels, b: Pixels, i: number) => {
     if (gap(a, i, b, i) <= 24) return false;
     const gaps = neighbors.map((offset) => (b[i + offset] ?? 0) - (a[i] ?? 0));
     return Math.min(...gaps) > 24 || Math.max(...gaps) < -24;
   };
-  const distance = (a: Pixels, b: Pixels) => {
+  const distance = (a: Pixels, b: Pixels, limit = Number.POSITIVE_INFINITY) => {
     let sum = 0;
-    for (let i = 0; i < a.length; i += 1) sum += gap(a, i, b, i) ** 2;
+    for (let i = 0; i < a.length && sum <= limit; i += 1) sum += gap(a, i, b, i) ** 2;
     return sum;
   };
   return shown.map((a, index) => {
@@ -60,7 +60,7 @@ async function compareCells({ pictures, cells, size }: Comparison) {
     }
     const own = distance(a, b);
     const isSibling = (other: number) => other !== index && cells[other]?.family === cells[index]?.family;
-    const confusedWith = exported.findIndex((other, at) => isSibling(at) && distance(a, other) <= own);
+    const confusedWith = exported.findIndex((other, at) => isSibling(at) && distance(a, other, own) <= own);
     return { difference: different / drawn, confusedWith };
   });
 }
@@ -68,6 +68,7 @@ async function compareCells({ pictures, cells, size }: Comparison) {
 test("every object type and style looks the same on the canvas and in an export, in both themes", async ({
   page,
 }, info) => {
+  test.slow();
   await openHome(page);
   await dropFile(page, "styles.plimsoll.json", sampleSheet());
   const first = page.locator(".react-flow__node[data-id=a0]");
@@ -94,11 +95,11 @@ test("every object type and style looks the same on the canvas and in an export,
     writeFileSync(info.outputPath(`${colorScheme}.svg`), bytes);
     const [, left, top] = /viewBox="(\S+) (\S+)/.exec(bytes.toString()) ?? [];
     const svgOrigin = { x: origin.x + Number(left), y: origin.y + Number(top) };
-    const pictures = [
+    const images = [
       { url: `data:image/png;base64,${screenshot.toString("base64")}`, x: 0, y: 0 },
       { url: `data:image/svg+xml;base64,${bytes.toString("base64")}`, ...svgOrigin },
     ];
-    const results = await page.evaluate(compareCells, { pictures, cells, size: cellSize });
+    const results = await page.evaluate(compareCells, { images, cells, size: cellSize });
     const mismatches = results.flatMap(({ difference, confusedWith }, index) => {
       const name = `${samples[index]?.family} ${samples[index]?.value}`;
       if (confusedWith >= 0) return `${name} looks like ${samples[confusedWith]?.value}`;

@@ -35,7 +35,7 @@ export function TouchBar() {
           label={label}
           isWideOnly={!isOnPhones}
           onTap={() => {
-            session.setTool({ place: kind });
+            session.setTool({ insert: kind });
             addAfterAction?.action.run();
           }}
         />

@@ -43,5 +43,5 @@ export function useAddAtCenter(): (choice: ComponentChoice) => void {
 }
 
 function placementTool({ kind, ...choice }: ComponentChoice): Tool {
-  return { place: kind, ...choice };
+  return { insert: kind, ...choice };
 }

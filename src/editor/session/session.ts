@@ -74,7 +74,7 @@ export type Tool =
   | "laser"
   | "arrow"
   | "line"
-  | { readonly place: string; readonly preset?: string; readonly product?: string; readonly variant?: Shape | "group" }
+  | { readonly insert: string; readonly preset?: string; readonly product?: string; readonly variant?: Shape | "group" }
   | { readonly write: "text" | "note" | "frame" };
 
 export interface NoticeAction {

@@ -99,7 +99,7 @@ export function sampleSheet(): string {
       return { ...record, id, ...at(cell.x + 28 + x, cell.y + 28 + y) };
     }),
   );
-  const picture = readFileSync(new URL("../../stored-designs/v1-with-picture.plimsoll.json", import.meta.url), "utf8");
+  const stored = readFileSync(new URL("../../stored-designs/v1-with-picture.plimsoll.json", import.meta.url), "utf8");
   return JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -110,6 +110,6 @@ export function sampleSheet(): string {
     annotations: records.filter((record) => "type" in record),
     entities: [{ id: "ticket", name: "Ticket", key: "id", fields: ["eventId: uuid"] }],
     endpoints: [{ id: "book", method: "POST", path: "/bookings" }],
-    images: JSON.parse(picture).images,
+    images: JSON.parse(stored).images,
   });
 }

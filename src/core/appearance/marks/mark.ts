@@ -1,6 +1,6 @@
 /**
  * An SVG element as plain data. The canvas renders marks with `Marks`, and exports write them with `marksToSvg`, so both
- * show the same picture. A string is always text, never markup.
+ * show the same image. A string is always text, never markup.
  */
 export interface Mark {
   readonly tag: "g" | "rect" | "circle" | "ellipse" | "path" | "text" | "tspan" | "title" | "image";

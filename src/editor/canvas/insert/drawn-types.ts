@@ -14,20 +14,20 @@ interface DrawnType {
 }
 
 export const boxTypes: readonly DrawnType[] = [
-  { title: "Component", Icon: PanelLeft, tool: { place: plainKind } },
-  { title: "Rectangle", Icon: Square, tool: { place: plainKind, variant: "rectangle" } },
-  { title: "Ellipse", Icon: Circle, tool: { place: plainKind, variant: "ellipse" } },
-  { title: "Diamond", Icon: Diamond, tool: { place: plainKind, variant: "diamond" } },
+  { title: "Component", Icon: PanelLeft, tool: { insert: plainKind } },
+  { title: "Rectangle", Icon: Square, tool: { insert: plainKind, variant: "rectangle" } },
+  { title: "Ellipse", Icon: Circle, tool: { insert: plainKind, variant: "ellipse" } },
+  { title: "Diamond", Icon: Diamond, tool: { insert: plainKind, variant: "diamond" } },
 ];
 
 function kindType(id: string): DrawnType {
   const { title } = required(catalog.get(id), "the container type");
-  return { title, Icon: required(kindIcons.get(id), "the type's icon"), tool: { place: id } };
+  return { title, Icon: required(kindIcons.get(id), "the type's icon"), tool: { insert: id } };
 }
 
 export const containerTypes: readonly DrawnType[] = [
   kindType("boundary"),
-  { title: "Group", Icon: Group, tool: { place: "boundary", variant: "group" } },
+  { title: "Group", Icon: Group, tool: { insert: "boundary", variant: "group" } },
   { title: "Frame", Icon: Frame, tool: { write: "frame" } },
   ...[...catalog.keys()].filter((id) => id !== "boundary" && kindDirectory.isContainer(id)).map(kindType),
 ];

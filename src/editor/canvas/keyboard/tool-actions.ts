@@ -17,7 +17,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["R", "2"],
       keywords: ["part", "undecided"],
-      run: () => session.setTool({ place: plainKind }),
+      run: () => session.setTool({ insert: plainKind }),
     },
     {
       id: "tool-actor",
@@ -25,7 +25,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["O", "4"],
       keywords: ["actor", "person", "user"],
-      run: () => session.setTool({ place: "client" }),
+      run: () => session.setTool({ insert: "client" }),
     },
     {
       id: "tool-arrow",
@@ -86,7 +86,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
         name: `Add ${variant}`,
         group: "tools",
         keywords: ["other shapes"],
-        run: () => session.setTool({ place: plainKind, variant }),
+        run: () => session.setTool({ insert: plainKind, variant }),
         ...(variant === "diamond" && { id: "no-diamond", shortcuts: ["D", "3"] }),
       }),
     ),
@@ -94,7 +94,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       id: "tool-container",
       name: "Add container",
       group: "tools",
-      run: () => session.setTool({ place: "boundary" }),
+      run: () => session.setTool({ insert: "boundary" }),
     },
     {
       id: "single-letter-keys",

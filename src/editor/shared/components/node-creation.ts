@@ -16,12 +16,12 @@ import { capitalize } from "#src/core/util/format.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 
 /** A component, or else a plain shape or group. */
-export type NodeChoice = ComponentChoice & Pick<Extract<Tool, { place: string }>, "variant">;
+export type NodeChoice = ComponentChoice & Pick<Extract<Tool, { insert: string }>, "variant">;
 
 /** Returns the tool's name, such as "pan", or the type that it adds, such as "client". */
 export function toolNameOf(tool: Tool): string {
   if (typeof tool === "string") return tool;
-  return "write" in tool ? tool.write : (tool.variant ?? tool.place);
+  return "write" in tool ? tool.write : (tool.variant ?? tool.insert);
 }
 
 export function isContainerTool(tool: Tool): boolean {
@@ -32,8 +32,8 @@ export function isContainerTool(tool: Tool): boolean {
 /** Returns the component that the next canvas click places, or null if another tool is active. */
 export function pendingComponent(tool: Tool): NodeChoice | null {
   if (typeof tool === "string" || "write" in tool) return null;
-  const { place, ...choice } = tool;
-  return { kind: place, ...choice };
+  const { insert, ...choice } = tool;
+  return { kind: insert, ...choice };
 }
 
 export function componentTitle({ kind, preset, product, variant }: NodeChoice): string {

@@ -19,7 +19,7 @@ export function AddComponentButton({ kind }: { readonly kind: string }) {
       size="small"
       disabled={useIsReadOnly()}
       onClick={() => {
-        session.setTool({ place: kind });
+        session.setTool({ insert: kind });
         addAction?.action.run();
       }}
     >
