@@ -30,7 +30,7 @@ export function stepActions(session: Session): readonly Action[] {
       id: "number-steps",
       name: "Number steps",
       group: "edit",
-      keywords: ["journey", "order", "sequence", "flow"],
+      keywords: ["journey", "sequence", "flow"],
       disabledReason: (state) =>
         requireEditable(state) ?? (selectedJourney() || sourceOf(state) ? null : "Select a client or a journey first."),
       isOn,

@@ -96,10 +96,10 @@ export function styleMenus(session: Session, selected: readonly StyledItem[]): r
 
 export function StyleControls({ selected }: { readonly selected: readonly StyledItem[] }): ReactNode {
   const session = useSessionCommands();
-  // Nine finger-sized dots would fill the bar.
-  const isTouch = useMedia("(pointer: coarse)");
+  // Nine dots would fill the bar on a touch screen or in a narrow window.
+  const isCompact = useMedia("(pointer: coarse), (max-width: 800px)");
   return styleMenus(session, selected).map(({ id, label, items, current }) => {
-    if (id === "color" && !isTouch)
+    if (id === "color" && !isCompact)
       return <ColorButtons key={id} value={current} onChange={(color) => styleSelection(session, id, color)} />;
     const title = `${label}: ${current === undefined ? "Mixed" : styleOptionTitle(id, current)}`;
     const trigger = <IconButton label={title} icon={styleIcon(id, current)} size="small" tooltipSide="top" />;
