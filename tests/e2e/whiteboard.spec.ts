@@ -153,5 +153,5 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
 
 test("the AWS template exports with its zones, steps, and legend", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page, "AWS web application in two zones");
-  await expectExports(page, ["Zone A", "Zone B", "Data subnet", "View a product", "5"]);
+  await expectExports(page, ["Zone A", "Zone B", "Public subnets", "View a product", "5"]);
 });

@@ -63,7 +63,10 @@ function withEdgeNames(design: Design, name: string): Design {
 test.each(sampleOf(templates, 3).map(({ id }) => id))(
   "every connection label in %s is rendered without overlapping a node or another label",
   async (id) => {
-    const design = await templateDesign(id);
+    const template = await templateDesign(id);
+    // A step's disc has the same outline as a label, so it would be counted as one.
+    const journeys = new Map([...template.journeys].map(([key, journey]) => [key, { ...journey, numbered: false }]));
+    const design = { ...template, journeys };
     const report = reportOf(design);
     expectNoOverlaps(design, report);
     // Repeats the check with every connection named, in the template's layout and after auto layout.
