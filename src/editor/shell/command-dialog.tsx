@@ -49,7 +49,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
     const afterSuffix = (kind: string) => (caller !== null && isCallable(kind) ? ` after ${recordName(caller)}` : "");
     const toAddCommand = ({ key, title, hint, kind, selection, named = null }: NodeSuggestion) => {
       if ("existingId" in selection) return [];
-      const { kind: place, ...choice } = selection.component;
+      const { kind: insert, ...choice } = selection.component;
       return {
         id: `add ${key}`,
         label: `Add ${title}${afterSuffix(kind)}`,
@@ -58,7 +58,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
         named,
         icon: iconOf(kind),
         onRun: () => {
-          session.setTool({ place, ...choice });
+          session.setTool({ insert, ...choice });
           run("place-armed-after");
         },
       };

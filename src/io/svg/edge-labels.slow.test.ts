@@ -66,7 +66,8 @@ test.each(sampleOf(templates, 3).map(({ id }) => id))(
     const template = await templateDesign(id);
     // A step's disc has the same outline as a label, so it would be counted as one.
     const journeys = new Map([...template.journeys].map(([key, journey]) => [key, { ...journey, numbered: false }]));
-    const design = { ...template, journeys };
+    const annotations = new Map([...template.annotations].filter(([, { shows }]) => shows !== "steps"));
+    const design = { ...template, journeys, annotations };
     const report = reportOf(design);
     expectNoOverlaps(design, report);
     // Repeats the check with every connection named, in the template's layout and after auto layout.
