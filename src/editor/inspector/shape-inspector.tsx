@@ -1,7 +1,7 @@
 import type { JSX } from "react";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
-import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { withShapeGrowth } from "#src/editor/session/shape-growth.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { openSession } from "#tests/support/editor/session.ts";
+import { withShapeGrowth } from "./shape-growth.ts";
 
 test("a shape keeps its growth while the user types, in one undo step", () => {
   const box = { position: { x: 0, y: 0 }, size: { width: 120, height: 120 } };

@@ -3,10 +3,10 @@ import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
 import { type Style, type StyleKey, type StyleValue, styleValues } from "#src/core/design/style/style.ts";
-import { withShapeGrowth } from "#src/core/editing/drawing/resize-item.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { type Action, requireEditable } from "./actions.ts";
 import type { Session, SessionState } from "./session.ts";
+import { withShapeGrowth } from "./shape-growth.ts";
 
 /** Null is the default color, or the dash that follows the item's type. */
 export type StyleOption = StyleValue<StyleKey> | null;

@@ -2,7 +2,6 @@ import { kindDirectory as kinds } from "#library/catalog.ts";
 import { cardHeightFor } from "#src/core/appearance/card-content.ts";
 import { fitsShapeText } from "#src/core/appearance/marks/box-marks.ts";
 import {
-  applyEach,
   type CommandResult,
   mapRecords,
   nonBlank,
@@ -64,7 +63,7 @@ export const resizeItem: Command<ResizeItemArgs> = (design, args) => {
 const growthStep = 16;
 const maxGrownWidth = 2000;
 
-function growShape(design: Design, node: DesignNode): CommandResult {
+export function growShape(design: Design, node: DesignNode): CommandResult {
   const { width, height } = node.size ?? nodeSize;
   const boxAt = (steps: number): Box => ({
     x: 0,
@@ -76,19 +75,6 @@ function growShape(design: Design, node: DesignNode): CommandResult {
     boxAt(steps).width < maxGrownWidth && !fitsShapeText(node, boxAt(steps));
   if (!isTooSmall(0)) return succeed(design);
   return resizeItem(design, { id: node.id, size: boxAt(lastInteger(0, maxGrownWidth, isTooSmall) + 1) });
-}
-
-/** Extends a command, so that a shape whose text or text size it changes grows about its center to fit. */
-export function withShapeGrowth<Args>(command: Command<Args>): Command<Args> {
-  return (design, args) => {
-    const outcome = command(design, args);
-    if (!outcome.ok) return outcome;
-    const edited = [...outcome.value.nodes.values()].filter((node) => {
-      const before = design.nodes.get(node.id);
-      return isShape(node) && (node.name !== before?.name || node.textSize !== before?.textSize);
-    });
-    return applyEach(outcome.value, edited, growShape);
-  };
 }
 
 /** Sets a description. The card grows to fit it, and shrinks again unless the user chose its height. */

@@ -1,0 +1,17 @@
+import { applyEach } from "#src/core/design/commands/command-result.ts";
+import type { Command } from "#src/core/design/document.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
+import { growShape } from "#src/core/editing/drawing/resize-item.ts";
+
+/** Extends a command, so that a shape whose text or text size it changes grows about its center to fit. */
+export function withShapeGrowth<Args>(command: Command<Args>): Command<Args> {
+  return (design, args) => {
+    const outcome = command(design, args);
+    if (!outcome.ok) return outcome;
+    const edited = [...outcome.value.nodes.values()].filter((node) => {
+      const before = design.nodes.get(node.id);
+      return isShape(node) && (node.name !== before?.name || node.textSize !== before?.textSize);
+    });
+    return applyEach(outcome.value, edited, growShape);
+  };
+}
