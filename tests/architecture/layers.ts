@@ -92,7 +92,7 @@ export const layers: readonly Layer[] = [
     name: "io",
     files: /^src\/io\//,
     mayImport: core,
-    packages: ["@fontsource/inter", "@rgrove/parse-xml", "fflate", "jsonc-parser", "valibot", "yaml"],
+    packages: ["@fontsource/inter", "@rgrove/parse-xml", "diff", "fflate", "jsonc-parser", "valibot", "yaml"],
     isPure: true,
   },
 
@@ -140,7 +140,16 @@ export const layers: readonly Layer[] = [
     files: /^src\/editor\/([^/]+)\//,
     mayImport: [...coreAndIo, ...sharedUi],
     packages: uiPackages,
-    modulePackages: { canvas: ["@xyflow/react"] },
+    modulePackages: {
+      canvas: ["@xyflow/react"],
+      "text-pane": [
+        "@codemirror/autocomplete",
+        "@codemirror/commands",
+        "@codemirror/state",
+        "@codemirror/view",
+        "diff",
+      ],
+    },
     hasIsolatedModules: true,
   },
 

@@ -15,6 +15,7 @@ import {
 import { limits } from "./limits.ts";
 import { requirementsSchema } from "./requirements.ts";
 import { idSchema, label, listOf, recordOf } from "./schema-builders.ts";
+import { storedTextSchema } from "./text/stored-text.ts";
 
 const optional = v.exactOptional;
 
@@ -34,6 +35,7 @@ const table = <Item extends v.GenericSchema>(item: Item, maxCount: number) =>
 export const changeSchema = recordOf({
   name: pair(label),
   about: pair(designMetadataSchema),
+  text: pair(storedTextSchema),
   requirements: pair(requirementsSchema),
   prices: pair(pricesSchema),
   journeys: table(journeySchema, limits.journeys),

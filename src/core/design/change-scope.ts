@@ -55,8 +55,8 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
   images: { recordScope: "drawing", fields: {} },
 };
 
-/** Returns the widest effect of a change. Ignores the design's name and metadata, which never appear in findings. */
-export function changeScopeOf({ name: _, about: __, requirements, prices, ...tables }: Change): ChangeScope {
+/** Returns the widest effect of a change. Ignores the design's name, metadata, and text, which never appear in findings. */
+export function changeScopeOf({ name: _, about: __, text: ___, requirements, prices, ...tables }: Change): ChangeScope {
   if (requirements !== undefined || prices !== undefined) return "metrics";
   return widestScope(
     Object.entries(tables).map(([name, change]) => tableScopeOf(scopesByTable[name as TableName], change)),

@@ -6,6 +6,7 @@ import { tableNames } from "./document.ts";
 import { mergeChangedFields } from "./merge-changed-fields.ts";
 import { type Prices, pricesField } from "./prices.ts";
 import { forEachTable } from "./queries.ts";
+import { type StoredText, textField } from "./text/stored-text.ts";
 
 /** A changed record. `before` is absent if the record was added, and `after` is absent if it was removed. */
 export interface RecordChange<Item> {
@@ -29,6 +30,7 @@ export type Change = {
 } & {
   readonly name?: Pair<string>;
   readonly about?: Pair<DesignMetadata>;
+  readonly text?: Pair<StoredText>;
   readonly requirements?: Pair<Requirements>;
   readonly prices?: Pair<Prices>;
 };
@@ -38,6 +40,7 @@ export function diffDesigns(before: Design, after: Design): Change {
   return definedFields({
     name: diffValues(before.name, after.name),
     about: diffValues(before.about ?? {}, after.about ?? {}),
+    text: diffValues(before.text ?? {}, after.text ?? {}),
     requirements: diffValues(before.requirements, after.requirements),
     prices: diffValues(before.prices ?? {}, after.prices ?? {}),
     ...forEachTable((name) => diffTables<object>(before[name], after[name])),
@@ -55,6 +58,7 @@ export function applyChange(design: Design, change: Change): Design {
     ...(design.newIds === undefined ? {} : { newIds: withRetiredIds(design.newIds, change) }),
     name: change.name?.after ?? design.name,
     ...metadataField(applyToFields(design.about ?? {}, change.about)),
+    ...textField(change.text?.after ?? design.text),
     requirements: applyToFields(design.requirements, change.requirements),
     ...pricesField(applyToFields(design.prices ?? {}, change.prices)),
     ...forEachTable((name) => applyToTable<object>(design[name], change[name])),
@@ -65,6 +69,7 @@ export function invertChange(change: Change): Change {
   return definedFields({
     name: swap(change.name),
     about: swap(change.about),
+    text: swap(change.text),
     requirements: swap(change.requirements),
     prices: swap(change.prices),
     ...forEachTable((name) => invertTable<object>(change[name])),

@@ -48,6 +48,7 @@ import {
 } from "./schema-builders.ts";
 import { shapes } from "./style/style.ts";
 import { boxStyleFields, colorField, lineStyleFields } from "./style/style-schema.ts";
+import { storedTextSchema } from "./text/stored-text.ts";
 import { traitsSchema } from "./traits.ts";
 
 export const currentVersion = 1;
@@ -314,6 +315,7 @@ export const designFileSchema = recordOf({
   version: v.literal(currentVersion, `the number ${currentVersion}`),
   name: v.exactOptional(label),
   about: v.exactOptional(designMetadataSchema),
+  text: v.exactOptional(storedTextSchema),
   requirements: v.exactOptional(requirementsSchema),
   prices: v.exactOptional(pricesSchema),
   journeys: v.exactOptional(tableSchemas.journeys),

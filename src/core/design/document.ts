@@ -7,6 +7,7 @@ import type { Prices } from "./prices.ts";
 import type { requirementsSchema } from "./requirements.ts";
 import type { Route } from "./route.ts";
 import type { Color, LineStyle, Shape, Style } from "./style/style.ts";
+import type { StoredText } from "./text/stored-text.ts";
 import type { Traits } from "./traits.ts";
 
 /** Image formats that all browsers and image viewers support. */
@@ -326,6 +327,7 @@ export interface Design {
   readonly newIds?: { readonly ending: string; readonly spent: readonly string[] };
   readonly name: string;
   readonly about?: DesignMetadata;
+  readonly text?: StoredText;
   readonly requirements: Requirements;
   /** The price list and any price overrides. If absent, the neutral list applies. */
   readonly prices?: Prices;

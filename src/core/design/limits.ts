@@ -18,6 +18,8 @@ export const limits = {
   endpoints: 1_000,
   /** Maximum length of each list of authors, goals, open questions, decision alternatives, or entity fields. */
   listedTexts: 100,
+  /** Maximum lines of stored text syntax. */
+  textLines: 50_000,
   effectsPerScenario: 500,
   latencyTargetsPerJourney: 20,
   /** Maximum timestamps in a journey's arrival trace. */

@@ -115,6 +115,11 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   name: 'Title of the design, used in the editor, reports, and exports. Default: "Untitled design".',
 
   about: "Background information that reports show before the metrics.",
+  text: "The wording for the text pane. It affects no result, and lines that differ from the design are rewritten.",
+  "text.lines": "The text syntax as it was last typed, one line per entry.",
+  "text.ids": "The items whose ID differs from the one that their name in the text gives.",
+  "text.ids.inText": "The ID that the text gives.",
+  "text.ids.id": "The ID of the component or journey.",
   "about.summary": "Overview below the report title. In the full report, blank lines separate paragraphs.",
   "about.status": 'Free-form review status, such as "Draft", shown below the report title.',
   "about.authors": "Author names, shown below the report title.",

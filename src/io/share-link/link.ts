@@ -51,7 +51,7 @@ export function withoutNotes(design: Design): Design {
   const isRetained = ({ id, ends = [] }: Annotation) =>
     !isNote(id) && !ends.some((end) => "at" in end && isNote(end.at));
   return {
-    ...omit(design, "about"),
+    ...omit(omit(design, "about"), "text"),
     nodes: mapValues(design.nodes, (node) => omit(omit(node, "reason"), "failureAnswers")),
     annotations: new Map([...design.annotations].filter(([, annotation]) => isRetained(annotation))),
     decisions: new Map([...design.decisions].filter(([, { accepts }]) => accepts !== undefined)),

@@ -27,6 +27,8 @@ export interface PlannedEdge extends Omit<ParsedEndpoint, "nodeIndex">, Pick<Par
 export class EdgePlanner {
   /** True once the draft is over the edge limit. No more connections are drawn, so refuse the input. */
   isTruncated = false;
+  /** Collects the ID of each connection that's drawn, including display-only ones. */
+  readonly drawnIds: string[] = [];
   readonly #draft: Draft;
   readonly #groups: GroupResolver;
   readonly #warn: (warn: ParseWarning) => void;
@@ -198,6 +200,7 @@ export class EdgePlanner {
     if (isDisplayOnly && !isExplicitlyDisplayOnly(edge))
       edge = { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly: true };
     this.#draft.edges.set(edge.id, edge);
+    this.drawnIds.push(edge.id);
     if (existing === undefined) this.#indexEdge(edge);
     if (isDisplayOnly) return [];
     this.setFlow(edge.id, { ...flow, settings }, at);

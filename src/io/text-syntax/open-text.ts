@@ -62,7 +62,7 @@ function applyText(design: Design, parsed: ParsedText, text: string, isWholeDesi
 }
 
 /** An export keeps the guesses that it stores. Whatever the text adds to it is an edit. */
-function withGuesses(stored: Design, design: Design): Design {
+export function withGuesses(stored: Design, design: Design): Design {
   if (stored.nodes.size === 0) return inferTraffic(design);
   return changeScopeOf(diffDesigns(stored, design)) === "drawing" ? design : finishEdit(stored, design);
 }

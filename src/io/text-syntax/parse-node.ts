@@ -108,6 +108,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   return {
     component: {
       at: at.to > at.from ? at : { from: start, to: from + rawText.trimEnd().length },
+      span: { from: start, to: from + rawText.trimEnd().length },
       name: inQuotes === null ? plain : joinNonEmpty([inQuotes, plain], " "),
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,

@@ -150,7 +150,7 @@ class TextSyntaxParser {
         else this.#warnings.push({ at, text: "This closing brace has no matching opening brace." });
         break;
       case "label":
-        this.#label();
+        this.#label(at.from);
         break;
       case "note":
         this.#note(at.from);
@@ -211,6 +211,9 @@ class TextSyntaxParser {
     if (this.#nodes.length === 0) this.#warnings.push({ at, text: "Write this value after a component name." });
     for (const component of this.#nodes.splice(-Math.max(1, this.#closedListSize)))
       this.#nodes.push({ ...component, ...mergeAmounts(component, amounts) });
+    const { span, labelAt } = this.#nodes.at(-1) ?? {};
+    const isAdjacent = this.#closedListSize === 0 && labelAt === undefined;
+    if (span && isAdjacent) this.#update(this.#lastNodeInLine, { span: { ...span, to: at.to } });
     if (this.#isAfterComma) this.#adjacentNode = this.#lastNodeInLine;
   }
 
@@ -276,6 +279,11 @@ class TextSyntaxParser {
     return index;
   }
 
+  #update(index: number | undefined, fields: Partial<ParsedNode>): void {
+    const node = this.#nodes[index ?? -1];
+    if (node !== undefined) Object.assign(node, fields);
+  }
+
   #openJourney(): boolean {
     const journey = this.#scope.chain.isEmpty ? takeJourneyHeader(this.#cursor, this.#warnings, this.#design) : null;
     if (journey === null) return false;
@@ -293,8 +301,7 @@ class TextSyntaxParser {
 
   #open(at: TextRange): void {
     const groupIndex = this.#adjacentNode ?? this.#add({ at, name: "", isQuoted: false, isForcedNew: false });
-    const parsedNode = this.#nodes[groupIndex];
-    if (parsedNode !== undefined) this.#nodes[groupIndex] = { ...parsedNode, isGroup: true };
+    this.#update(groupIndex, { isGroup: true, body: at });
     this.#outerScopes.push(this.#scope);
     this.#scope = { groupIndex, chain: new Chain() };
     this.#isAfterComma = false;
@@ -305,9 +312,11 @@ class TextSyntaxParser {
   #close(): void {
     const groupIndex = this.#scope.isJourney ? undefined : this.#scope.groupIndex;
     if (this.#scope.isJourney && this.#journey !== null) {
-      this.#journeys.push(this.#journey);
+      this.#journeys.push({ ...this.#journey, end: this.#cursor.offset });
       this.#journey = null;
     }
+    const body = this.#nodes[groupIndex ?? -1]?.body;
+    if (body) this.#update(groupIndex, { body: { ...body, to: this.#cursor.offset } });
     this.#scope = this.#outerScopes.pop() ?? this.#scope;
     this.#lastNodeInLine = groupIndex;
     this.#adjacentNode = groupIndex;
@@ -333,7 +342,7 @@ class TextSyntaxParser {
     this.#scope = { ...this.#scope, chain: new Chain() };
   }
 
-  #label(): void {
+  #label(colon: number): void {
     const cursor = this.#cursor;
     const { chain } = this.#scope;
     const label = takeLabel(cursor, this.#listEnds.at(-1));
@@ -351,6 +360,7 @@ class TextSyntaxParser {
       const advice = "To keep it without this warning, put the label in quotes.";
       this.#warnings.push({ at, text: `“${label.unapplied}” is only a label, and sets nothing. ${advice}` });
     }
+    this.#update(this.#adjacentNode, { labelAt: { from: colon, to: at.to } });
     if (!chain.label(label, Math.max(1, this.#closedListSize))) this.#addNote(at, text, this.#lastNodeInLine);
   }
 

@@ -91,6 +91,12 @@ export interface CallOptions {
 /** A component as it appears in the text. Whether it's new or already exists is decided after parsing. */
 export interface ParsedNode extends Amounts {
   readonly at: TextRange;
+  /** The name with all its values. Absent in Mermaid. */
+  readonly span?: TextRange;
+  /** The label or call options that follow, from the colon on. */
+  readonly labelAt?: TextRange;
+  /** A group's braces and their contents. */
+  readonly body?: TextRange;
   /** The name without quotes and numeric values. Empty if the text has only values or braces. */
   readonly name: string;
   /** A quoted name is used verbatim and doesn't imply a type. */
@@ -158,6 +164,8 @@ export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecon
   /** The range of the header. */
   readonly at: TextRange;
   readonly name: string;
+  /** The offset after the closing brace. */
+  readonly end?: number;
   readonly slos: Amounts;
   readonly isMean?: true;
   /** The index in `nodes` of the block's first component. Absent if the block is empty. */

@@ -21,6 +21,14 @@ import { resolvePercentage } from "./plan-settings.ts";
 
 type End = Partial<ParsedEndpoint> & { readonly node: string };
 
+/** A connection that an arrow states. `caller` and `callee` are indexes in the parsed `nodes`. */
+export interface PlannedLink {
+  readonly edge: string;
+  readonly arrow: ParsedArrow;
+  readonly caller: number | undefined;
+  readonly callee: number | undefined;
+}
+
 /**
  * Adds the text's connections to the draft. Returns the calls of its journey blocks, and the first arrow that a limit
  * cut short, if any.
@@ -32,7 +40,7 @@ export function planConnections(
   selected: ReadonlySet<string>,
   draft: Draft,
   warn: (warn: ParseWarning) => void,
-): { readonly hops: readonly Hop[]; readonly truncatedAt: TextRange | null } {
+): { readonly hops: readonly Hop[]; readonly links: readonly PlannedLink[]; readonly truncatedAt: TextRange | null } {
   let truncatedAt: TextRange | null = null;
   const selectedEnds = [...selected].filter((id) => draft.before.nodes.has(id)).map((node) => ({ node }));
   const endsOf = (ends: ParsedArrow["from"], { at, journey }: ParsedArrow): readonly End[] | null => {
@@ -45,7 +53,7 @@ export function planConnections(
       return node === undefined ? [] : [{ ...end, node }];
     });
   };
-  const plannedEdges: (PlannedEdge & { readonly callee: number | undefined; readonly arrow: ParsedArrow })[] = [];
+  const plannedEdges: (PlannedEdge & Omit<PlannedLink, "edge">)[] = [];
   for (const arrow of arrows) {
     const [from, to] = [endsOf(arrow.from, arrow), endsOf(arrow.to, arrow)];
     if (from === null || to === null)
@@ -57,7 +65,12 @@ export function planConnections(
         break;
       }
       for (const end of to ?? [])
-        plannedEdges.push({ ...toPlannedEdge(arrow, start, end, draft), callee: end.nodeIndex, arrow });
+        plannedEdges.push({
+          ...toPlannedEdge(arrow, start, end, draft),
+          caller: start.nodeIndex,
+          callee: end.nodeIndex,
+          arrow,
+        });
     }
   }
 
@@ -71,6 +84,7 @@ export function planConnections(
   const groups = new GroupResolver(draft.nodes.values(), findLinks);
   const plan = new EdgePlanner(draft, groups, warn);
   const hops: Hop[] = [];
+  const links: PlannedLink[] = [];
   const routedCallees = new Set<number | undefined>();
   const callsByIndex = new Map<number | undefined, string[]>();
   for (const planned of plannedEdges) {
@@ -89,6 +103,7 @@ export function planConnections(
     }
     const calls = callsByIndex.get(planned.callee) ?? [];
     calls.push(...plan.draw(planned));
+    for (const edge of plan.drawnIds.splice(0)) links.push({ ...planned, edge });
     callsByIndex.set(planned.callee, calls);
     if (plan.isTruncated) {
       truncatedAt = planned.at;
@@ -110,7 +125,7 @@ export function planConnections(
     for (const call of calls) plan.setFlow(call, flow, component.at);
   }
   plan.finish();
-  return { hops, truncatedAt };
+  return { hops, links, truncatedAt };
 }
 
 /** Returns the options next to "in parallel", which cover its whole list, unless the calls are labeled one by one. */

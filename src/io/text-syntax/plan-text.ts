@@ -16,7 +16,7 @@ import { planVolumes } from "./facts/plan-volumes.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextError, TextRange } from "./parsed-text.ts";
-import { planConnections } from "./plan-connections.ts";
+import { type PlannedLink, planConnections } from "./plan-connections.ts";
 import { JourneyPlanner } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
@@ -55,6 +55,8 @@ export interface TextPlan {
   /** The message after a paste, such as "Added journey Checkout and 2 components." */
   readonly notice: string;
   readonly mentions: readonly Mention[];
+  /** The connections that arrows outside journey blocks state. */
+  readonly links: readonly PlannedLink[];
   /** The IDs of each set of existing components that one name matches. */
   readonly ties: readonly (readonly string[])[];
   /** If this is set, don't apply the plan. It's also the first warning. */
@@ -94,7 +96,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     const [source = "", target = ""] = [from, to].map((ends) => ids[ends?.[0]?.nodeIndex ?? -1]);
     return !reusesPath(design, { source, target, ...to?.[0]?.flow }, (text) => warn({ at, text }));
   });
-  const { hops, truncatedAt } = planConnections({ ...parsed, arrows }, ids, selected, draft, warn);
+  const { hops, links, truncatedAt } = planConnections({ ...parsed, arrows }, ids, selected, draft, warn);
   if (truncatedAt !== null) return refuseOverLimit(truncatedAt, limits.edges, "connections");
   finish();
   planSlos(parsed.nodes, ids, draft, warn);
@@ -129,6 +131,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     summary: summarizePlan(drawn, design, mentions[0], journeys),
     notice: formatNotice(drawn, design, journeys),
     mentions,
+    links,
     ties: nameIndex.ties.filter((tied) => tied.every((id) => design.nodes.has(id))),
     error,
     warnings: error === null ? warnings : [{ at: error.at, text: formatTextError(error) }, ...warnings],
@@ -145,6 +148,7 @@ function refuseOverLimit(at: TextRange, limit: number, pluralNoun: string): Text
     summary: "",
     notice: "",
     mentions: [],
+    links: [],
     ties: [],
     error,
     warnings: [{ at, text: formatTextError(error) }],
@@ -182,7 +186,7 @@ function warnAboutRates(
   }
 }
 
-function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { center, viewport }: PlanContext): void {
+export function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { center, viewport }: PlacementArea): void {
   if (added.size === 0) return;
   const { positions, sizes } = placeNewNodes(draft.design, added, {
     isContainer: kindDirectory.isContainer,

@@ -5,6 +5,7 @@ import type { Design, JsonValue } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { pricesField } from "../prices.ts";
 import { forEachTable } from "../queries.ts";
+import { textField } from "../text/stored-text.ts";
 import { canonicalize } from "./canonical.ts";
 import { printJson } from "./print-json.ts";
 
@@ -30,6 +31,7 @@ export function designToValue(design: Design): Readonly<Record<string, JsonValue
       version: currentVersion,
       name: design.name,
       ...metadataField(design.about),
+      ...textField(design.text),
       requirements: nonEmpty(design.requirements),
       ...pricesField(design.prices),
       ...forEachTable((name) => nonEmpty([...design[name].values()])),

@@ -12,6 +12,7 @@ import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
 import { forEachTable } from "../queries.ts";
 import { settleShapes } from "../style/shapes.ts";
+import { textField } from "../text/stored-text.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape } from "./check-shape.ts";
 import { normalizeDesign } from "./normalize-design.ts";
@@ -120,6 +121,7 @@ function toDesign(file: DesignFile): Design {
     ...definedFields({ $schema: file.$schema }),
     name: file.name ?? defaultDesignName,
     ...metadataField(file.about),
+    ...textField(file.text),
     requirements: file.requirements ?? {},
     ...pricesField(file.prices),
     ...(tables as Pick<Design, TableName>),

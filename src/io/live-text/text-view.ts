@@ -1,0 +1,56 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning, TextRange } from "../text-syntax/parsed-text.ts";
+
+/** One occurrence of a component's name. `span` also covers its values. */
+export interface NodeMention extends ParsedNode {
+  readonly node: string;
+  readonly span: TextRange;
+}
+
+/** One connection that an arrow outside a journey block states. */
+export interface Link {
+  readonly edge: string;
+  readonly arrow: ParsedArrow;
+  readonly from: NodeMention;
+  readonly to: NodeMention;
+}
+
+/** What a text says, and where. Its IDs are those of the design that the text belongs to. */
+export interface Reading {
+  readonly text: string;
+  readonly parsed: ParsedText;
+  /** The design that the text gives on its own, with its guesses. */
+  readonly design: Design;
+  /** In the order of `parsed.nodes`. */
+  readonly mentions: readonly NodeMention[];
+  readonly links: readonly Link[];
+  /** Each journey block, from its header to its closing brace. */
+  readonly blocks: readonly { readonly journey: string; readonly header: TextRange; readonly at: TextRange }[];
+  readonly problems: readonly ParseWarning[];
+  /** The design's ID for each ID that the text gives on its own. */
+  readonly ids: ReadonlyMap<string, string>;
+}
+
+/** A guess, worded so that inserting `text` at `offset` states it. */
+export interface TextHint {
+  readonly offset: number;
+  readonly text: string;
+  /** Why it was assumed, in one sentence. */
+  readonly reason: string;
+}
+
+/** Everything that the text pane draws. */
+export interface TextView {
+  readonly text: string;
+  /** The names of components and the arrows of connections. One arrow can have several connections. */
+  readonly items: readonly { readonly at: TextRange; readonly table: "nodes" | "edges"; readonly id: string }[];
+  readonly problems: readonly ParseWarning[];
+  readonly hints: readonly TextHint[];
+}
+
+export interface TextEdit {
+  /** The edited design, with its guesses updated and its wording stored. */
+  readonly design: Design;
+  /** The typed text, with the other occurrences of a renamed component updated. */
+  readonly view: TextView;
+}
