@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning, TextRange } from "../text-syntax/parsed-text.ts";
 
 /** One occurrence of a component's name. `span` also covers its values. */
@@ -27,8 +28,9 @@ export interface Reading {
   /** Each journey block, from its header to its closing brace. */
   readonly blocks: readonly { readonly journey: string; readonly header: TextRange; readonly at: TextRange }[];
   readonly problems: readonly ParseWarning[];
-  /** The design's ID for each ID that the text gives on its own. */
-  readonly ids: ReadonlyMap<string, string>;
+  /** False if an error keeps the whole text from being applied. */
+  readonly isReadable: boolean;
+  readonly ids?: StoredText["ids"];
 }
 
 /** A guess, worded so that inserting `text` at `offset` states it. */

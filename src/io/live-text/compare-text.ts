@@ -1,0 +1,77 @@
+import type { Design, JsonValue } from "#src/core/design/document.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { type StatedTable, statedFacts } from "./stated-facts.ts";
+import { sliceOf } from "./text-patches.ts";
+import type { Link, NodeMention, Reading } from "./text-view.ts";
+import { writeName } from "./write-lines.ts";
+
+export const statedTables: readonly StatedTable[] = ["nodes", "edges", "journeys", "design"];
+
+/** A fact that the text states wrongly, or leaves out. */
+export interface Mismatch {
+  readonly path: string;
+  readonly written: JsonValue | undefined;
+  readonly wanted: JsonValue | undefined;
+}
+
+/** Lists the differing facts of each record that both designs have. */
+export function findMismatches(written: Design, wanted: Design, table: StatedTable): Map<string, readonly Mismatch[]> {
+  const entries = [...statedFacts(wanted)[table]].map(([id, facts]) => {
+    const own = statedFacts(written)[table].get(id) ?? facts;
+    const mismatches = unique([...facts.keys(), ...own.keys(), "kind"])
+      .map((path) => ({ path, written: own.get(path), wanted: facts.get(path) }))
+      .filter((fact) => {
+        const kind =
+          table === "nodes" && fact.path === "kind" && fact.wanted === undefined && written.nodes.get(id)?.kind;
+        // The text gives a guessed type only if the name would suggest another.
+        return kind ? kind !== wanted.nodes.get(id)?.kind : !sameJson(fact.written, fact.wanted);
+      });
+    return [id, mismatches] as const;
+  });
+  return new Map(entries.filter(([, { length }]) => length > 0));
+}
+
+/** Lists the IDs of the records that the first design has and the second lacks. */
+export function onlyIn(first: Design, second: Design, table: StatedTable): readonly string[] {
+  return [...statedFacts(first)[table].keys()].filter((id) => !statedFacts(second)[table].has(id));
+}
+
+/** Lists the IDs of the records that differ in anything that the text shows, other than names and order. */
+export function findDifferences(written: Design, wanted: Design): readonly string[] {
+  const moved = [...wanted.nodes].flatMap(([id, { parent }]) => (written.nodes.get(id)?.parent === parent ? [] : id));
+  return moved.concat(
+    statedTables.flatMap((table) => [
+      ...findMismatches(written, wanted, table).keys(),
+      ...onlyIn(written, wanted, table),
+      ...onlyIn(wanted, written, table),
+    ]),
+  );
+}
+
+/** A reading next to the design that it should match. */
+export interface Comparison extends Reading {
+  readonly wanted: Design;
+  readonly mentionsOf: (node: string) => readonly NodeMention[];
+  readonly linksOf: (edge: string) => readonly Link[];
+  /** Names a component as the user spells it. */
+  readonly nameOf: (node: string) => string;
+}
+
+export const hasIdSuffix = (name: string): boolean => /"@[^"]+$/.test(name);
+
+export function compareText(reading: Reading, wanted: Design): Comparison {
+  const mentions = groupBy(reading.mentions, ({ node }) => node);
+  const links = groupBy(reading.links, ({ edge }) => edge);
+  return {
+    ...reading,
+    wanted,
+    mentionsOf: (node) => mentions.get(node) ?? [],
+    linksOf: (edge) => links.get(edge) ?? [],
+    nameOf(node) {
+      const exact = writeName(wanted, node);
+      const typed = mentions.get(node)?.find(({ name, isForcedNew }) => name !== "" && !isForcedNew);
+      return typed === undefined || exact.startsWith('"') ? exact : sliceOf(reading.text, typed.at);
+    },
+  };
+}

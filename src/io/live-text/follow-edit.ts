@@ -1,0 +1,107 @@
+import { diffArrays } from "diff";
+import type { Design } from "#src/core/design/document.ts";
+import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { bindReading, nameKeyOf } from "./bind-reading.ts";
+import { findMismatches, onlyIn, statedTables } from "./compare-text.ts";
+import { readAlone } from "./read-text.ts";
+import { applyPatches, lineAt, type Patch, sliceOf } from "./text-patches.ts";
+import type { NodeMention, Reading } from "./text-view.ts";
+
+interface Token {
+  readonly text: string;
+  readonly mention?: NodeMention;
+}
+
+/** A larger edit counts as a replacement of the whole text. This bounds the time of a diff. */
+const maxEditLength = 2000;
+
+/** Returns the runs that an edit replaced. Each unchanged token is a run that replaces itself. */
+function align<Item extends Token>(before: Item[], after: Item[]): readonly { old: Item[]; next: Item[] }[] {
+  const textsOf = (tokens: Item[]): string[] => tokens.map(({ text }) => text);
+  const [old, next] = [before.values(), after.values()];
+  const runs: { old: Item[]; next: Item[] }[] = [];
+  let open: (typeof runs)[number] | null = null;
+  for (const { added, removed, value } of diffArrays(textsOf(before), textsOf(after), { maxEditLength }) ?? [])
+    for (const _ of value) {
+      const run: (typeof runs)[number] = ((added || removed) && open) || { old: [], next: [] };
+      if (run !== open) runs.push(run);
+      if (!added) run.old.push(old.next().value as Item);
+      if (!removed) run.next.push(next.next().value as Item);
+      open = added || removed ? run : null;
+    }
+  return runs;
+}
+
+function tokensOf({ text, mentions }: Reading): Token[] {
+  const wordsIn = (from = 0, to?: number): Token[] =>
+    (text.slice(from, to).match(/\S+|\n/g) ?? []).map((word) => ({ text: word }));
+  const tokens = mentions.flatMap((mention, index) => [
+    ...wordsIn(mentions[index - 1]?.at.to, mention.at.from),
+    { text: sliceOf(text, mention.at), mention },
+  ]);
+  return [...tokens, ...wordsIn(mentions.at(-1)?.at.to)];
+}
+
+const mostLike = <Item extends Token>(items: readonly Item[], { text }: Token): Item | undefined =>
+  maxBy(items, (item) => [...`${text}\n`].findIndex((char, index) => item.text[index] !== char));
+
+/** Reads an edited text. A name that changed to a new one is a rename, and its other occurrences follow. */
+export function readEdit(before: Reading, typed: string, base: Design, renamesOthers = true): Reading {
+  const alone = readAlone(typed);
+  const namesOf = ({ design }: Reading) => new Set([...design.nodes.values()].map(nameKeyOf));
+  const nameIn = ({ design }: Reading, { mention }: Token) => nameKeyOf(design.nodes.get(mention?.node ?? "") ?? {});
+  const [oldNames, names] = [namesOf(before), namesOf(alone)];
+  const likelyIds = new Map<string, string>();
+  const newNames = new Map<string, string>();
+  const unchanged: (readonly [string, NodeMention])[] = [];
+  for (const { old, next } of align(tokensOf(before), tokensOf(alone))) {
+    const [removed = [], added = []] = [old, next].map((tokens) => tokens.filter(({ mention }) => mention));
+    if (old.some(({ text }) => text === "\n")) continue;
+    for (const token of removed) {
+      const other = mostLike(added, token);
+      if (!token.mention || !other?.mention) continue;
+      const { node } = token.mention;
+      const isSame = nameIn(before, token) === nameIn(alone, other);
+      if (token.text === other.text) unchanged.push([node, other.mention]);
+      else if (old.length === 1 && other.mention.name !== "" && !isSame && !oldNames.has(nameIn(alone, other)))
+        newNames.set(node, other.text);
+      if (isSame || !names.has(nameIn(before, token))) likelyIds.set(other.mention.node, node);
+    }
+  }
+  const patches = unchanged.flatMap(([node, { at }]): Patch[] => {
+    const text = newNames.get(node);
+    return text === undefined ? [] : [{ ...at, text }];
+  });
+  if (renamesOthers && patches.length > 0) return readEdit(before, applyPatches(typed, patches), base, false);
+  return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true);
+}
+
+/** If an edit loses something, returns the earlier text of each line that it gave a new problem, by line index. */
+export function findHeldLines(before: Reading, after: Reading): ReadonlyMap<number, string> {
+  const [old, next] = [before.design, after.design];
+  const isLossy =
+    [...old.nodes].some(([id, { name }]) => next.nodes.get(id)?.name !== name) ||
+    statedTables.some(
+      (table) =>
+        onlyIn(old, next, table).length > 0 ||
+        [...findMismatches(next, old, table).values()]
+          .flat()
+          .some(({ written, path }) => written === undefined || path === "route"),
+    );
+  const linesOf = ({ text, problems }: Reading) => {
+    const byLine = groupBy(
+      problems.filter(({ isNote }) => !isNote),
+      ({ at }) => sliceOf(text, lineAt(text, at.from)),
+    );
+    return text.split("\n").map((line, index) => ({ text: line, index, problemCount: byLine.get(line)?.length ?? 0 }));
+  };
+  const held = new Map<number, string>();
+  for (const run of isLossy ? align(linesOf(before), linesOf(after)) : [])
+    for (const earlier of run.old) {
+      const line = mostLike(run.next, earlier);
+      const isEdited =
+        line && earlier.text.trim() !== "" && line.text !== earlier.text && mostLike(run.old, line) === earlier;
+      if (isEdited && line.problemCount > earlier.problemCount) held.set(line.index, earlier.text);
+    }
+  return held;
+}

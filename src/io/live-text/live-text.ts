@@ -1,0 +1,86 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
+import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { findHints } from "./find-hints.ts";
+import { findHeldLines, readEdit } from "./follow-edit.ts";
+import { mergeReading } from "./merge-reading.ts";
+import { hasOpenBrace, readText } from "./read-text.ts";
+import { lineAt } from "./text-patches.ts";
+import type { Reading, TextEdit, TextView } from "./text-view.ts";
+import { updateText } from "./update-text.ts";
+
+const readings = new WeakMap<Design, Reading>();
+const readingOf = (design: Design): Reading => getOrCreate(readings, design, () => updateText(design));
+
+/** Returns a design as text, in the user's wording wherever that still matches the design. */
+export function showText(design: Design): TextView {
+  return toView(readingOf(design), design);
+}
+
+/**
+ * Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems.
+ * @param isLiteral for a file: a changed name doesn't rename its other occurrences
+ */
+export function editText(base: Design, typed: string, area: PlacementArea = {}, isLiteral = false): TextEdit {
+  const refuse = (text: string): TextEdit => ({
+    design: base,
+    view: { text: typed, items: [], hints: [], problems: [{ at: lineAt(typed, 0), text }] },
+  });
+  const lines = typed.split("\n");
+  const { textLines, textFieldLength, textLength } = limits;
+  if (
+    typed.length > textLength / 10 ||
+    lines.length > textLines ||
+    lines.some(({ length }) => length > textFieldLength)
+  )
+    return refuse(
+      `The text is too long. Shorten it, with at most ${formatCount(textFieldLength)} characters per line.`,
+    );
+  const before = readingOf(base);
+  if (typed === before.text) return { design: base, view: toView(before, base) };
+  const whole = readEdit(before, typed, base, !isLiteral);
+  if (!whole.isReadable || hasOpenBrace(whole)) return { design: base, view: toView(readText(typed, base), base) };
+  const held = findHeldLines(before, whole.text === typed ? whole : readEdit(before, typed, base, false));
+  const after =
+    held.size === 0
+      ? whole
+      : readEdit(before, lines.map((line, index) => held.get(index) ?? line).join("\n"), base, !isLiteral);
+  const merged = mergeReading(base, { before: before.design, after: after.design, area });
+  if (!merged.ok) return refuse(merged.problem.message);
+  const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));
+  if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
+
+  const stored = after.text.split("\n");
+  const isNamedByText = base.name === defaultDesignName || base.name === titleOf(before);
+  const design: Design = {
+    ...omit(merged.value, "text"),
+    name: (isNamedByText && titleOf(after)) || base.name,
+    ...(after.text !== "" && { text: { lines: stored, ...definedFields({ ids: nonEmpty(after.ids ?? []) }) } }),
+  };
+  const shown = stored.map((line, index) => (held.has(index) ? lines[index] : line)).join("\n");
+  return { design, view: toView(held.size === 0 ? after : readText(shown, design), design) };
+}
+
+/** A comment on the first line is the title, unless it's a chain that was commented out. */
+function titleOf({ text, parsed }: Reading): string | undefined {
+  return (parsed.declarations?.name ?? /^#+ ([^>\n]+)(?:\n|$)/.exec(text)?.[1])?.trim().slice(0, limits.labelLength);
+}
+
+function toView(reading: Reading, design: Design): TextView {
+  const { text, mentions, links, problems } = reading;
+  const items = [
+    ...mentions.map(({ at, node }) => ({ at, table: "nodes", id: node }) as const),
+    ...links.map(({ arrow, edge }) => ({ at: arrow.at, table: "edges", id: edge }) as const),
+  ];
+  return {
+    text,
+    problems,
+    items: items.filter(({ table, id }) => design[table].has(id)),
+    hints: findHints(reading, design),
+  };
+}

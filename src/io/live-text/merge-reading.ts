@@ -1,0 +1,94 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { applyChange, diffDesigns } from "#src/core/design/change.ts";
+import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { reparentItem } from "#src/core/design/commands/reparent-item.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";
+import { type Guessable, isGuessed } from "#src/core/design/guesses.ts";
+import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
+import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
+import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
+import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
+import { succeed } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { fromFacts, guessKeyOf, toFacts } from "../text-syntax/declarations/record-facts.ts";
+import { Draft } from "../text-syntax/design-draft.ts";
+import { moveIntoGroups } from "../text-syntax/move-into-groups.ts";
+import { positionNewNodes } from "../text-syntax/plan-text.ts";
+import { onlyIn } from "./compare-text.ts";
+
+interface MergeArgs {
+  /** What the text said before and after the edit, with the IDs of the design. */
+  readonly before: Design;
+  readonly after: Design;
+  readonly area: PlacementArea;
+}
+
+/** Applies only what changed between two readings, so everything that the text doesn't show stays as it is. */
+export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) => {
+  const { requirements, prices, nodes, edges, journeys } = diffDesigns(before, after);
+  const ids = (["nodes", "edges"] as const).flatMap((table) =>
+    onlyIn(before, after, table).filter((id) => base[table].has(id)),
+  );
+  let pruned = removeItems(applyChange(base, definedFields({ requirements, prices })), { ids, children: "lift" });
+  // The design and the text can split one rate into different journeys. An edit of that rate replaces them all.
+  const sources = new Set(journeys?.records.map((each) => each.before?.source));
+  for (const { id, source } of pruned.ok ? pruned.value.journeys.values() : [])
+    if (pruned.ok && !after.journeys.has(id) && sources.has(source)) pruned = removeJourney(pruned.value, { id });
+  if (!pruned.ok) return pruned;
+
+  const draft = new Draft(pruned.value);
+  for (const { id, before: old, after: node } of nodes?.records ?? []) {
+    const current = draft.nodes.get(id);
+    const lifted = current?.parent && !node?.parent ? reparentItem(draft.before, current, null) : current;
+    if (node) draft.nodes.set(id, mergeRecord(lifted, old, node));
+  }
+  for (const { id, before: old, after: edge } of edges?.records ?? [])
+    if (edge) draft.edges.set(id, mergeRecord(draft.edges.get(id), old, edge));
+  for (const journey of after.journeys.values()) {
+    const [current, old] = [draft.journeys.get(journey.id), before.journeys.get(journey.id)];
+    const isResplit = sources.has(journey.source) && isGuessed(journey, "operation");
+    if (isResplit || !sameJson(old, journey)) draft.journeys.set(journey.id, mergeJourney(current, old, journey));
+  }
+  positionNewNodes(draft, moveIntoGroups(draft, new Set(onlyIn(after, base, "nodes"))), area);
+
+  const inTextOrder = <Item extends { readonly id: string }>(table: Table<Item>, order: Table<Item>) =>
+    indexById(lookUpAll(table, [...order.keys(), ...table.keys()]));
+  const merged = clearBrokenLinks({
+    ...draft.design,
+    ...(edges?.order && { edges: inTextOrder(draft.edges, after.edges) }),
+    ...(journeys?.order && { journeys: inTextOrder(draft.journeys, after.journeys) }),
+  });
+  const design = updateGuesses(base, merged);
+  const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
+  return checked.ok ? succeed(design) : checked;
+};
+
+/** A rate, its operation, and their guesses are only valid together. */
+function mergeJourney(current: Journey | undefined, before: Journey | undefined, after: Journey): Journey {
+  if (current === undefined || before === undefined) return after;
+  const { operation: _operation, guessed: _guessed, ...merged } = mergeChangedFields(current, before, after);
+  const { operation, ratePerSecond, guessed } = after;
+  const isInferred = current.guessed !== undefined || isGuessed(after, "operation");
+  return { ...merged, ...definedFields({ operation, ratePerSecond, guessed: isInferred ? guessed : undefined }) };
+}
+
+/** A change of a stated fact always applies. A change of a guess applies only if the design made the same guess. */
+function mergeRecord<Item extends Guessable>(current: Item | undefined, before: Item | undefined, after: Item): Item {
+  if (current === undefined || before === undefined) return { ...current, ...after };
+  const entriesOf = ({ guessed, ...record }: Item) =>
+    new Map([...toFacts(record)].map(([path, value]) => [path, { value, rule: guessed?.[guessKeyOf(path)] ?? null }]));
+  const [own, old, next] = [entriesOf(current), entriesOf(before), entriesOf(after)];
+  for (const path of unique([...old.keys(), ...next.keys()])) {
+    const [from, to] = [old.get(path), next.get(path)];
+    const isStated = from?.rule === null || to?.rule === null;
+    if (sameJson(from, to) || !(isStated || sameJson(own.get(path), from))) continue;
+    if (to && (current.guessed || to.rule === null || path === "kind")) own.set(path, to);
+    else own.delete(path);
+  }
+  const rules = [...own].flatMap(([path, { rule }]) => (rule === null ? [] : [[guessKeyOf(path), rule]]));
+  const record = fromFacts(mapValues(own, ({ value }) => value)) as object as Item;
+  return current.guessed || rules.length > 0 ? { ...record, guessed: Object.fromEntries(rules) } : record;
+}

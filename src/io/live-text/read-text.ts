@@ -1,0 +1,74 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { openText, routeEdit, withGuesses } from "../text-syntax/open-text.ts";
+import { journeysNamed } from "../text-syntax/parse-journey-header.ts";
+import { missingBrace, parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
+import type { ParseWarning } from "../text-syntax/parsed-text.ts";
+import { planText } from "../text-syntax/plan-text.ts";
+import { bindReading, storedIdOf } from "./bind-reading.ts";
+import { lineAt, sliceOf } from "./text-patches.ts";
+import type { NodeMention, Reading } from "./text-view.ts";
+
+const maxSkippedLines = 10;
+
+/** Reads a text with the IDs of its design. */
+export function readText(text: string, design: Design): Reading {
+  return bindReading(readAlone(text), design, storedIdOf(design));
+}
+
+/** Reads a text as a file would be read, except that notes are only comments, and a line with an error is skipped. */
+export function readAlone(text: string, errors: readonly ParseWarning[] = []): Reading {
+  const source = errors.reduce((rest, { at }) => {
+    const { from, to } = lineAt(rest, at.from);
+    return rest.slice(0, from) + rest.slice(from, to).replace(/[^{}]/g, " ") + rest.slice(to);
+  }, text);
+  const editStart = source.search(routeEdit);
+  const earlier = editStart > 0 ? openText("", source.slice(0, editStart)) : null;
+  const start = earlier?.ok ? earlier.value : emptyDesign();
+  const parsed = parseTextSyntax(source, start);
+  const plan = planText({ ...parsed, notes: [] }, { design: start, maxNodes: limits.nodes, isWholeDesign: true });
+  const canSkip = parsed.declarations === undefined && errors.length < maxSkippedLines;
+  if (plan.error && plan.error.code !== "too-large" && canSkip)
+    return readAlone(text, [...errors, ...plan.warnings.slice(0, 1)]);
+  const added = upsertRecords(start, { records: plan.drawn, kinds: kindDirectory });
+  const design = added.ok ? withGuesses(plan.stored ?? start, added.value) : start;
+  const mentions = parsed.nodes.flatMap((each, index) => {
+    const node = plan.mentions[index]?.node;
+    return node === undefined ? [] : { span: each.at, ...each, node };
+  });
+  const journeys = new Map(design.journeys);
+  return {
+    text,
+    parsed,
+    design,
+    mentions,
+    links: plan.links.flatMap(({ edge, arrow, caller = -1, callee = -1 }) => {
+      const [from, to] = [mentions[caller], mentions[callee]];
+      return from && to ? { edge, arrow, from, to } : [];
+    }),
+    blocks: (parsed.journeys ?? []).flatMap(({ name, at, end = at.to }) => {
+      const journey = journeysNamed({ journeys }, name || "Journey")[0]?.id ?? "";
+      return journeys.delete(journey) ? { journey, header: at, at: { ...at, to: end } } : [];
+    }),
+    problems: [
+      ...errors,
+      ...plan.warnings,
+      ...mentions.flatMap((mention) => findUnfinished(text, mention)),
+      ...(added.ok ? [] : [{ at: lineAt(text, 0), text: added.problem.message }]),
+    ],
+    isReadable: added.ok && plan.error === null,
+  };
+}
+
+/** The parser accepts half an arrow, or an open quote or parenthesis, as part of a name. */
+function findUnfinished(text: string, { span }: NodeMention): readonly ParseWarning[] {
+  const unquoted = sliceOf(text, span).replace(/"(?:[^"\\]|\\.?)*"/g, "_");
+  if (/(?:^|\s)[-~=.<>](?:\s|$)/.test(unquoted.replace(/p[\d.]+ <|\(.*/g, "")))
+    return [{ at: span, text: "Finish the arrow, as in “a -> b”, or put the name in quotes." }];
+  return /^"|\([^()]*$/.test(unquoted) ? [{ at: span, text: "Add the closing quote or parenthesis." }] : [];
+}
+
+export const hasOpenBrace = ({ problems }: Reading): boolean => problems.some(({ text }) => text === missingBrace);

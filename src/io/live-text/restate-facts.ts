@@ -1,0 +1,95 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { writeJourneyHeader } from "../text-syntax/write-amounts.ts";
+import { type Comparison, findMismatches, type Mismatch } from "./compare-text.ts";
+import { commentsIn, cut } from "./remove-from-text.ts";
+import { contains, insert, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
+import type { NodeMention } from "./text-view.ts";
+import { writeCall, writeDesignFacts, writeJourney, writeNodeFacts } from "./write-lines.ts";
+
+const pathsOf = (mismatches: readonly Mismatch[]): string[] => mismatches.map(({ path }) => path);
+const isWritten = ({ written }: Mismatch): boolean => written !== undefined;
+const hasValues = ({ at, span, name }: NodeMention): boolean => name === "" || span.from < at.from || at.to < span.to;
+
+/** Reduces mentions to their names. The next round writes their facts again. */
+export function stripValues({ nameOf, wanted }: Comparison, mentions: readonly NodeMention[]): readonly Patch[] {
+  const valued = mentions.filter((each) => hasValues(each) && wanted.nodes.has(each.node));
+  return valued.map(({ span, node }) => ({ ...span, text: nameOf(node) }));
+}
+
+/** Adds facts to a component's mention. A fact in parentheses can override a product's preset. */
+export function restateNodes(comparison: Comparison): readonly Patch[] {
+  const { text, design, wanted, mentionsOf, blocks } = comparison;
+  return [...findMismatches(design, wanted, "nodes")].flatMap(([id, mismatches]) => {
+    const mentions = mentionsOf(id);
+    const own =
+      mentions.findLast(hasValues) ?? mentions.find(({ at }) => !blocks.some((each) => contains(each.header, at.to)));
+    if (own === undefined) return insert(0, `${comparison.nameOf(id)}\n`);
+    const typed = sliceOf(text, own.span);
+    const { bare, listed } = writeNodeFacts(wanted, id, pathsOf(mismatches));
+    const isRepeated = [...bare, ...listed].some((item) => text.slice(own.at.to, own.span.to).includes(item));
+    const isBlocked = (each: Mismatch): boolean =>
+      each.path === "kind" ? mentions.some(({ typeText }) => typeText) : isWritten(each) && each.wanted === undefined;
+    if (isRepeated || mismatches.some(isBlocked)) return stripValues(comparison, mentions);
+    const items = listed.join(", ");
+    const withItems = typed.endsWith(")") ? `${typed.slice(0, -1)}, ${items})` : `${typed} (${items})`;
+    return { ...own.span, text: [items === "" ? typed : withItems, ...bare].join(" ") };
+  });
+}
+
+/** Extends or replaces a connection's label. One that shares its label or arrow with others moves to its own line. */
+export function restateEdges(comparison: Comparison): readonly Patch[] {
+  const { text, design, wanted, links, linksOf } = comparison;
+  const shared = new Set<string>();
+  const patches = [...findMismatches(design, wanted, "edges")].flatMap(([id, mismatches]) =>
+    linksOf(id)
+      .slice(0, 1)
+      .flatMap(({ arrow, to, from }) => {
+        const { labelAt = insert(to.span.to, "") } = to;
+        const siblings = links.filter((link) => link.arrow === arrow);
+        const isOwn =
+          siblings.every((link) => link.to !== to || link.edge === id) && from.node === wanted.edges.get(id)?.source;
+        const call = writeCall(wanted, id);
+        const hasArrow = sliceOf(text, arrow.at) === call.arrow;
+        const isInline = isOwn && from.at.to < to.at.to && !to.body && (hasArrow || siblings.length === 1);
+        const [typed, label] = [sliceOf(text, labelAt), call.label && `: ${call.label}`];
+        if (!isInline || (typed === label && hasArrow)) {
+          shared.add(id);
+          return [];
+        }
+        const options = writeCall(wanted, id, pathsOf(mismatches)).label;
+        const isAddition = mismatches.every((each) => !isWritten(each) && each.path !== "name");
+        if (typed !== "" && hasArrow && isAddition && !typed.includes(options))
+          return insert(labelAt.to, `, ${options}`);
+        return [
+          { ...arrow.at, text: call.arrow },
+          { ...labelAt, text: label },
+        ];
+      }),
+  );
+  return [...patches, ...cut(comparison, shared)];
+}
+
+/** Rewrites a block's header if that's enough, and else the block, with its comments first. */
+export function restateJourneys(comparison: Comparison): readonly Patch[] {
+  const { text, design, wanted, blocks, nameOf } = comparison;
+  const mismatches = findMismatches(design, wanted, "journeys");
+  return blocks.flatMap(({ journey: id, header, at }) => {
+    const [journey, own] = [wanted.journeys.get(id), mismatches.get(id)];
+    if (journey === undefined || own === undefined) return [];
+    const [first = "", ...calls] = writeJourney(wanted, id, nameOf);
+    const typed = sliceOf(text, header);
+    const line = /: from /.test(typed) ? first.replace(/ \{$/, "") : writeJourneyHeader(wanted, journey);
+    if (line !== typed && !pathsOf(own).includes("route")) return { ...header, text: line };
+    return { ...at, text: [first, ...commentsIn(comparison, at).map((each) => `  ${each}`), ...calls].join("\n") };
+  });
+}
+
+export function restateDesign({ text, design, wanted, parsed }: Comparison): readonly Patch[] {
+  const mismatches = findMismatches(design, wanted, "design").get("");
+  if (mismatches === undefined) return [];
+  const lines = (parsed.facts ?? []).flatMap(({ at }) => (at ? lineAt(text, at.from) : []));
+  if (mismatches.some(isWritten) && lines.length > 0) return lines.map(remove);
+  const items = joinNonEmpty(writeDesignFacts(wanted, pathsOf(mismatches)), ", ");
+  const afterComments = /^(?:#.*\n)*/.exec(text)?.[0].length ?? 0;
+  return items === "" ? [] : [insert(afterComments, `design (${items})\n`)];
+}
