@@ -1,14 +1,18 @@
+import { basename } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
 import { compareVersions } from "#src/api/compare-versions.ts";
-import { throwInvalidValue } from "#src/api/design-error.ts";
+import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { editDesign } from "#src/api/edit-design.ts";
 import { namedItems } from "#src/api/find-by-name.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
+import { showText } from "#src/io/live-text/live-text.ts";
+import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
-import { checkWritable, findBackups, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
+import { decodeLines, encodeLike } from "./encode-like.ts";
+import { checkFingerprint, findBackups, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
 import { loadDesignArgument, withIds } from "./load-design.ts";
 import type { ToolArguments, ToolContext, ToolResponse } from "./tool.ts";
 
@@ -26,20 +30,35 @@ export async function editFile(args: ToolArguments, context: ToolContext): Promi
   const { file = "", preview = false } = args;
   const target = pathWithin(context.folder, "file", file);
   const { design: stored, fingerprint, messages } = loadDesignArgument({ file }, context.folder);
-  if (!target.path.endsWith(".plimsoll.json") || !readDesignFile(String(readRegularFile(target)), kindDirectory).ok)
-    throwInvalidValue("file", "isn't a *.plimsoll.json design", 'one that save_design wrote from this "source"');
-  checkWritable(target, args.replaces ?? fingerprint);
+  const original = readRegularFile(target);
+  const isJson = readDesignFile(String(original), kindDirectory).ok;
+  if (!target.path.endsWith(isJson ? ".plimsoll.json" : ".line.txt"))
+    throwInvalidValue(
+      "file",
+      "isn't a *.plimsoll.json design or *.line.txt text",
+      'one that save_design wrote from this "source"',
+    );
+  checkFingerprint(target, args.replaces ?? fingerprint);
   const before = withCurrentProducts(stored);
   const options = withIds(before, args);
-  const { design, notes } = editDesign(before, options);
+  const { design: edited, notes } = editDesign(before, options);
+  const { design, content } = isJson
+    ? { design: edited, content: printDesignFile(withStoredProducts(edited)) }
+    : rewordFile(target.path, original, edited);
   const { markdown, ...comparison } = compareVersions(before, design, options);
-  const content = printDesignFile(withStoredProducts(design));
-  const isSaved = !preview && content !== printDesignFile(stored);
+  const isSaved = !preview && String(content) !== (isJson ? printDesignFile(stored) : String(original));
   const { lines, ...saved } = isSaved
-    ? writeDesignFile(target, content, fingerprint, context)
+    ? writeDesignFile(target, content, fingerprint, context, checkFingerprint)
     : { fingerprint, lines: [preview ? "Preview only. Nothing was saved." : "The design already matches this edit."] };
   const warnings = [...notes, ...comparison.warnings, ...messages];
   return { lines: [...lines, ...warnings, "", markdown], data: { ...comparison, ...saved, isSaved, warnings } };
+}
+
+/** Rewrites only the lines that an edit affects. The result is read again, because text can't hold every edit. */
+function rewordFile(path: string, original: Buffer, edited: Design): { design: Design; content: Buffer } {
+  const { text } = showText({ ...edited, text: { lines: decodeLines(original).split("\n") } });
+  const design = withCurrentProducts(unwrapOrThrow(openText(basename(path), text)));
+  return { design, content: encodeLike(original, text) };
 }
 
 export function compareWithEarlier(design: Design, args: ToolArguments, { folder }: ToolContext): ToolResponse {

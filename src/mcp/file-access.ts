@@ -129,6 +129,10 @@ export function checkWritable(target: FolderPath, replaces: string | undefined):
       "isn't a design file name",
       "a name that ends in .plimsoll.json. export_design writes other formats",
     );
+  return checkFingerprint(target, replaces);
+}
+
+export function checkFingerprint(target: FolderPath, replaces: string | undefined): { readonly exists: boolean } {
   const exists = accessPath(target, "opened", () => pathExists(target.path));
   if (exists && fingerprintOf(readRegularFile(target)) !== replaces)
     throwInvalidValue(
@@ -187,11 +191,12 @@ export function writeWithBackup(
 
 export function writeDesignFile(
   target: FolderPath,
-  content: string,
+  content: string | Buffer,
   replaces: string | undefined,
   environment: McpEnvironment,
+  check = checkWritable,
 ): Written & { readonly fingerprint: string } {
-  const written = writeWithBackup(target, content, () => checkWritable(target, replaces), environment);
+  const written = writeWithBackup(target, content, () => check(target, replaces), environment);
   const fingerprint = fingerprintOf(content);
   const lines = [`Saved ${target.name}. File fingerprint: ${fingerprint}`, ...written.lines];
   return { ...written, fingerprint, lines };

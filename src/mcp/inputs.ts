@@ -16,7 +16,7 @@ export const inputs = {
   file: {
     type: "string",
     description:
-      "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform, traces, or a diagram). For save_design, the file to write. edit_design needs a *.plimsoll.json file.",
+      "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform, traces, or a diagram). For save_design, the file to write. edit_design needs a *.plimsoll.json or *.line.txt file.",
   },
   rate: { type: "number", description: "Peak requests per second for an imported file" },
   samplingRate: { type: "number", description: "Fraction of requests traced (default: as recorded, or 1)" },

@@ -1,0 +1,50 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { loadDesignArgument } from "./load-design.ts";
+import { createServer } from "./server.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "plimsoll-edit-"));
+const client = new Client({ name: "test", version: "1" });
+const contentOf = (file: string): string => readFileSync(join(folder, file), "utf8");
+
+beforeAll(async () => {
+  const [serverTransport, clientTransport] = InMemoryTransport.createLinkedPair();
+  const renderers = { rasterize: async () => null, renderImage: vi.fn(), writePdf: vi.fn() };
+  const write = (path: string, content: string | Uint8Array) => writeFileSync(path, content);
+  await createServer({ folder, editorUrl: "http://localhost/", write, ...renderers }).connect(serverTransport);
+  await client.connect(clientTransport);
+});
+
+afterAll(async () => {
+  await client.close();
+  rmSync(folder, { recursive: true });
+});
+
+async function callTool(name: string, args: Record<string, unknown>): Promise<string> {
+  const result = await client.callTool({ name, arguments: args });
+  expect(result).not.toMatchObject({ isError: true });
+  return JSON.stringify(result);
+}
+
+test("edit_design changes only the affected lines of a text file", async () => {
+  const file = "shop.line.txt";
+  const text = "\ufeff# Shop\r\nweb 0.1k/s  ->  api x2\r\n\r\n# Storage\r\napi->pg\r\n";
+  writeFileSync(join(folder, file), `${text}api -> mailer\r\n`);
+  await callTool("edit_design", { file, text: "api x8", remove: ["mailer"] });
+  expect(contentOf(file)).toBe(text.replace("x2", "x8"));
+  expect(await callTool("edit_design", { file, text: "api x8" })).toContain("already matches");
+});
+
+test("a design file's wording survives an edit, and stays out of responses", async () => {
+  const file = "shop.plimsoll.json";
+  const { design } = loadDesignArgument({ design: "web 100/s -> api x2 -> pg" }, folder);
+  const text = { lines: ["web 100/s -> api x2 -> pg", "# Ask Priya"] };
+  writeFileSync(join(folder, file), printDesignFile({ ...design, text }));
+  expect(await callTool("edit_design", { file, text: "api -> redis", remove: ["PostgreSQL"] })).not.toContain("Priya");
+  expect(JSON.parse(contentOf(file)).text).toEqual(text);
+  for (const name of ["read_design", "compare_designs"]) expect(await callTool(name, { file })).not.toContain("Priya");
+});
