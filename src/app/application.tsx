@@ -43,6 +43,7 @@ const JoinScreen = lazyScreen(async () => (await import("./interview/join-screen
 const CompareScreen = lazyScreen(async () => (await import("./interview/compare-screen.tsx")).CompareScreen);
 const ManualPage = lazyScreen(async () => (await import("#src/editor/manual/manual-page.tsx")).ManualPage);
 const SharedScreen = lazyScreen(async () => (await import("./shared-screen.tsx")).SharedScreen);
+const WatchScreen = lazyScreen(async () => (await import("./watch/watch-screen.tsx")).WatchScreen);
 const GuestScreen = lazyScreen(async () => (await import("./collaboration/guest-screen.tsx")).GuestScreen);
 const OnCallScreen = lazyScreen(async () => (await import("./interview/on-call-screen.tsx")).OnCallScreen);
 const PrintPage = lazyComponent(
@@ -169,6 +170,7 @@ function Application() {
           <OnCallScreen key={`${route.id} ${route.seed}`} id={route.id} seed={route.seed} />
         </Suspense>
       )}
+      <Suspense>{route.screen === "watch" && <WatchScreen key={route.token} token={route.token} />}</Suspense>
       <Suspense>{printing !== null && <PrintPage {...printing} />}</Suspense>
       {element}
       {backups.element}

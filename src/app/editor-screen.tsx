@@ -37,6 +37,7 @@ import { saveAction } from "./save-action.ts";
 import { health, openAsNew, storage } from "./services.ts";
 import { openDesign } from "./sessions.ts";
 import { useVersionHistory } from "./use-version-history.ts";
+import { findActiveLink } from "./watch/file-links.ts";
 
 interface EditorScreenProps {
   readonly id: string;
@@ -178,7 +179,7 @@ export function Editor({ slots }: { readonly slots: EditorSlots }) {
             {slots.pane}
           </GuideHost>
         }
-        notices={slots.notices ?? <StorageNotices health={health} isEditing />}
+        notices={slots.notices ?? <Notices />}
         people={<ParticipantsBarHost />}
         onHome={goHome}
       />
@@ -186,6 +187,18 @@ export function Editor({ slots }: { readonly slots: EditorSlots }) {
       <CalibrationHost />
       <ShareHost />
       {slots.paneName === undefined ? <GuideActions /> : null}
+    </>
+  );
+}
+
+const FileNotices = lazyComponent(async () => (await import("./watch/file-notices.tsx")).FileNotices);
+
+function Notices() {
+  const link = findActiveLink(useSession((state) => state.designId));
+  return (
+    <>
+      <StorageNotices health={health} isEditing />
+      <Suspense>{link && <FileNotices fileId={link.id} />}</Suspense>
     </>
   );
 }

@@ -18,6 +18,7 @@ export type Route =
   /** `page` is the name of a documentation file with an optional `/ANCHOR`, or an empty string for the index. */
   | { readonly screen: "manual"; readonly page: string }
   | { readonly screen: "on-call"; readonly id: string; readonly seed: number }
+  | { readonly screen: "watch"; readonly token: string }
   | { readonly screen: "shared"; readonly data: string }
   /** `data` is a collaboration invitation. After the invitation is parsed, `data` is only the room ID. */
   | { readonly screen: "together"; readonly data: string }
@@ -28,12 +29,14 @@ export type DesignOverlay = "versions" | "report" | "practice";
 
 const accuracyHash = "#/fidelity";
 const collaborationHash = "#/together/";
+const watchHash = "#/watch/";
 const joinHash = "#/join/";
 
 function parseRoute(rawHash: string): Route {
   const hash = `#${repairFragment(rawHash.slice(1))}`;
   if (hash.startsWith(sharedHash)) return { screen: "shared", data: hash.slice(sharedHash.length) };
   if (hash.startsWith(collaborationHash)) return { screen: "together", data: hash.slice(collaborationHash.length) };
+  if (hash.startsWith(watchHash)) return { screen: "watch", token: hash.slice(watchHash.length) };
   if (hash === accuracyHash) return { screen: "fidelity" };
   const page = homePages.find((name) => hash === `#/${name}`);
   if (page !== undefined) return { screen: "home", page };
@@ -74,6 +77,8 @@ export function hashOf(route: Route): string {
       return `#/manual/${route.page}`;
     case "on-call":
       return `#/on-call/${route.id}/${route.seed}`;
+    case "watch":
+      return watchHash + route.token;
     case "shared":
       return sharedHash + route.data;
     case "together":

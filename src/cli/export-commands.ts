@@ -114,6 +114,14 @@ export function addExportCommands(root: Command): void {
       createNumberParser({ expected: "an integer from 1 to 65535", isValid: isPort }),
       Number(defaultPort),
     )
+    .addOption(
+      new Option("--watch", "follow the changes to a design or text file, and save edits back to it").conflicts([
+        "rooms",
+        "origin",
+        "with",
+        "update",
+      ]),
+    )
     .option("--rooms", "also run the collaboration relay (set PLIMSOLL_REDIS to share rooms between servers)")
     .option("--origin <url>", "public URL of the editor, if you use --rooms behind a proxy")
     .action(async (file: string | undefined, options) =>

@@ -6,12 +6,14 @@ import { exitWithParent } from "#src/server/startup.mjs";
 import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { readDesign } from "./read-design.ts";
+import { watchFile } from "./watch-file.ts";
 
 /** Browsers don't open URLs that are much longer than this. */
 const MAX_URL_LENGTH = 1_000_000;
 
 interface OpenOptions extends ImportFlags {
   readonly port: number;
+  readonly watch?: boolean;
   readonly rooms?: boolean;
   readonly origin?: string;
 }
@@ -20,12 +22,13 @@ interface OpenOptions extends ImportFlags {
 export async function open(file: string | undefined, options: OpenOptions, log: (line: string) => void): Promise<void> {
   const checkout = process.env["PLIMSOLL_CHECKOUT"];
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
-  const fragment = file === undefined ? "" : sharedHash + packDesign(await readDesign(file, options));
+  const watched = options.watch && (await watchFile(file));
+  const fragment = file === undefined || watched ? "" : sharedHash + packDesign(await readDesign(file, options));
   if (fragment.length > MAX_URL_LENGTH)
     throw new InvalidInputError([
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,
     ]);
   exitWithParent();
-  const errorMessage = await serve(folder, { ...options, fragment, log });
+  const errorMessage = await serve(folder, { ...options, fragment, log, ...watched });
   if (errorMessage !== null) throw new InvalidInputError([errorMessage]);
 }

@@ -7,7 +7,7 @@ const PORTS_TO_TRY = 50;
 const RETRY_INTERVAL_MS = 500;
 
 /**
- * @typedef {{ port: number, isStrict?: boolean, fragment?: string, log: (message: string) => void }} Options
+ * @typedef {{ port: number, isStrict?: boolean, fragment?: string, fileEndpoint?: import("node:http").RequestListener, log: (message: string) => void }} Options
  * `fragment` is appended to the printed URL.
  */
 
@@ -41,14 +41,16 @@ export async function serve(folder, { rooms = false, origin, ...options }) {
  * @param {string} folder
  * @param {Options} options
  */
-async function serveWith(relay, folder, { port: preferredPort, isStrict = false, fragment = "", log }) {
+async function serveWith(relay, folder, { port: preferredPort, isStrict = false, fragment = "", fileEndpoint, log }) {
   const files = readServedFiles(folder);
-  const serveAt = (/** @type {number} */ port) => listenOnLoopback(() => createStaticServer(files, relay), port);
+  const serveAt = (/** @type {number} */ port) =>
+    listenOnLoopback(() => createStaticServer(files, relay, fileEndpoint), port);
   const urlFor = (/** @type {number} */ port) => `http://localhost:${port}/`;
   const lastPort = isStrict ? preferredPort : Math.min(65535, preferredPort + PORTS_TO_TRY);
   let port = preferredPort;
   let close = await serveAt(port);
-  if (close === null && !isStrict && (await servesSameBuild(port, files))) {
+  // The other process can't serve this one's watched file.
+  if (close === null && !isStrict && !fileEndpoint && (await servesSameBuild(port, files))) {
     log(`Plimsoll is already open at ${urlFor(port)}${fragment} in another process. Waiting for that process to exit.`);
     while (close === null) {
       await sleep(RETRY_INTERVAL_MS);

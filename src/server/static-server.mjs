@@ -31,14 +31,18 @@ const encodedFragment = /^(\/(?:\w+\.html)?(?:\?[^#]*?)?)%(?:25)*23(.+)$/;
 
 /** @typedef {import("./served-files.mjs").ServedFile} ServedFile */
 
+/** @type {import("node:http").RequestListener} */
+const rejectFileRequest = (_, response) => sendError(response, 403, "Start the server with --watch.");
+
 /**
  * Creates an HTTP server for the built application. Unknown paths fall back to index.html for client-side routing, but
  * unknown paths with a file extension return 404.
  *
  * @param {ReadonlyMap<string, ServedFile>} files
  * @param {import("./rooms/relay.mjs").Relay | null} [relay] Handles `/rooms` requests.
+ * @param {import("node:http").RequestListener} [fileEndpoint] Handles `/watched-file` requests.
  */
-export function createStaticServer(files, relay = null) {
+export function createStaticServer(files, relay = null, fileEndpoint = rejectFileRequest) {
   return createServer({ keepAliveTimeout: KEEP_ALIVE_MS }, (request, response) => {
     const path = parseSafePath(request.url ?? "/");
     if (path !== null && /^\/rooms(?:\/|$)/.test(path)) {
@@ -47,6 +51,7 @@ export function createStaticServer(files, relay = null) {
       return sendError(response, 404, "The relay isn't enabled. Start the server with --rooms.");
     }
     for (const [name, value] of Object.entries(securityHeadersFor(path ?? ""))) response.setHeader(name, value);
+    if (path === "/watched-file") return fileEndpoint(request, response);
     if (request.method !== "GET" && request.method !== "HEAD") {
       response.setHeader("Allow", "GET, HEAD");
       return sendError(response, 405, "Only GET and HEAD requests are supported.");

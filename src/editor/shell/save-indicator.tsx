@@ -1,5 +1,7 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import type { SaveState } from "#src/editor/session/session.ts";
+import { fileStatusSlice } from "#src/editor/ui-store/file-status.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./top-bar.module.css";
@@ -39,6 +41,14 @@ export function SaveIndicator() {
   const saveState = useSession((state) => state.saveState);
   const isFollowing = saveState.state === "read-only" && saveState.isFollowing === true;
   const hasProblem = saveState.state === "failed" || saveState.state === "read-only";
+  const file = useUi(fileStatusSlice);
+  // A banner announces a watched file's problem.
+  if (file !== null && !hasProblem)
+    return (
+      <span className={styles["saved"]} data-state={file.problem ? "failed" : "saved"} title={file.label}>
+        {file.label}
+      </span>
+    );
   return (
     <>
       <span

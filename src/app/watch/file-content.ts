@@ -1,0 +1,48 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { textEngine } from "#src/app/workers/text-engine.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
+import { definedFields, mapValues } from "#src/core/util/collections.ts";
+import type { WatchedFile } from "#src/io/files/watched-file.ts";
+import { withLayout } from "#src/io/with-layout.ts";
+
+export class InvalidFileError extends Error {
+  constructor(line = 1, message = "The text is incomplete.") {
+    super(`Line ${line}: ${message} Fix the file to continue.`);
+  }
+}
+
+export async function printContent(design: Design, isText: boolean): Promise<string> {
+  return isText ? (await textEngine.showText(design)).text : printDesignFile(withStoredProducts(design));
+}
+
+/** Returns the design in a file, with the positions from `base` that the file doesn't have. */
+export async function readContent(base: Design, { isText, text }: WatchedFile): Promise<Design> {
+  if (text === "" && base.nodes.size > 0) throw new InvalidFileError(1, "The file is empty.");
+  const marker = text.search(/^<{7} /m);
+  if (marker >= 0) throw new InvalidFileError(lineNumberAt(text, marker), "A merge conflict starts here.");
+  return withLayout(isText ? await readTextFile(base, text) : readJsonFile(base, text));
+}
+
+const lineNumberAt = (text: string, offset = 0): number => text.slice(0, offset).split("\n").length;
+
+async function readTextFile(base: Design, text: string): Promise<Design> {
+  const { design, view } = await textEngine.editText(base, text, {}, true);
+  if (design.text?.lines?.join("\n") === text || (await printContent(design, true)) === text) return design;
+  // The design lacks some of the lines, so saving it would delete them.
+  const problem = view.problems.find(({ isNote }) => !isNote);
+  throw new InvalidFileError(lineNumberAt(text, problem?.at.from), problem?.text);
+}
+
+function readJsonFile(base: Design, text: string): Design {
+  const read = readDesignFile(text, kindDirectory);
+  if (!read.ok) throw new InvalidFileError(read.problem[0]?.line, read.problem[0]?.message);
+  // Copying the nodes makes the current products the stored ones, as they are after a reload.
+  const nodes = mapValues(withCurrentProducts(read.value).nodes, (node) => {
+    const { parent, position, size } = base.nodes.get(node.id) ?? node;
+    return { ...(!node.position && parent === node.parent && definedFields({ position, size })), ...node };
+  });
+  return { ...read.value, nodes };
+}

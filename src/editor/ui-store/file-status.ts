@@ -1,0 +1,4 @@
+import { defineSlice } from "./ui-store.ts";
+
+/** The save status of the file that `plimsoll open --watch` links to the design, or null if there's none. */
+export const fileStatusSlice = defineSlice<{ readonly label: string; readonly problem?: string } | null>(() => null);
