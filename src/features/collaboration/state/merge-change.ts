@@ -13,6 +13,7 @@ import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
+import { mergeWording } from "#src/io/live-text/merge-wording.ts";
 
 /** The result of applying a change to a design that other users might have edited concurrently. */
 export interface MergeResult {
@@ -32,7 +33,8 @@ interface Named {
  */
 export function mergeChange(design: Design, change: Change, isUndo: boolean, kinds: KindDirectory): MergeResult {
   const conflicts = new Set<string>();
-  const next = withoutBrokenCalls(applyChange(design, isUndo ? withoutConflicts(design, change, conflicts) : change));
+  const mergeable = isUndo ? withoutConflicts(design, change, conflicts) : mergeWording(design, change);
+  const next = withoutBrokenCalls(applyChange(design, mergeable));
   const prefix = isUndo ? "Couldn't undo or redo the change" : "Your change was reverted";
   const error = (isUndo ? null : findIdConflict(design, change)) ?? validateMergedDesign(design, next, kinds);
   if (error !== null) return { design, says: `${prefix}: ${error}` };
@@ -77,7 +79,7 @@ function withoutConflicts(design: Design, change: Change, conflicts: Set<string>
   function mergeFields<Value extends object>(current: Value, pair: { before: Value; after: Value }, label: string) {
     return { before: current, after: mergeChangedFields(current, pair.before, pair.after, () => conflicts.add(label)) };
   }
-  const { name, about, requirements, prices } = change;
+  const { name, about, text, requirements, prices } = mergeWording(design, change);
   if (name !== undefined && name.before !== design.name && name.after !== design.name) conflicts.add("the name");
   const tables = tableNames.flatMap((table) => {
     const tableChange: TableChange<Named> | undefined = change[table];
@@ -89,6 +91,7 @@ function withoutConflicts(design: Design, change: Change, conflicts: Set<string>
   return {
     ...Object.fromEntries(tables),
     ...(name?.before === design.name && { name }),
+    ...(text && { text }),
     ...(about && { about: mergeFields(design.about ?? {}, about, "the description") }),
     ...(requirements && { requirements: mergeFields(design.requirements, requirements, "the requirements") }),
     ...(prices && { prices: mergeFields(design.prices ?? {}, prices, "the prices") }),
