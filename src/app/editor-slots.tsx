@@ -22,6 +22,8 @@ const LazyTracesPanel = lazyComponent(
   async () => (await import("#src/editor/simulation-pane/traces/traces-panel.tsx")).TracesPanel,
 );
 
+const LazyTextPane = lazyComponent(async () => (await import("./app-text-pane.tsx")).AppTextPane);
+
 const ScenarioEditor = lazyComponent<ComponentProps<PaneSlots["ScenarioEditor"]>>(
   async () => (await import("#src/editor/simulation-pane/scenarios/scenario-details.tsx")).ScenarioDetails,
 );
@@ -37,6 +39,7 @@ export type EditorSlots = Pick<
   | "bar"
   | "notices"
   | "palette"
+  | "text"
   | "tools"
   | "touchBar"
   | "summary"
@@ -53,6 +56,7 @@ export type EditorSlots = Pick<
  */
 export const editorSlots = {
   palette: <ComponentPalette />,
+  text: <LazyTextPane />,
   tools: <DrawingTools />,
   touchBar: (
     <>

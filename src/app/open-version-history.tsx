@@ -57,6 +57,7 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
     editor: { session: follower, actions },
     slots: {
       palette: null,
+      text: editorSlots.text,
       tools: null,
       touchBar: null,
       canvas: editorSlots.canvas,

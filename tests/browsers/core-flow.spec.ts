@@ -102,6 +102,19 @@ test("a design can be drawn, saved, imported, simulated, laid out, and exported"
     await user.expectCount(storageOffer, 0);
   });
 
+  await step("the text pane edits the design, and shares its undo history", async () => {
+    await user.click(button(/^Text$/));
+    await user.find(["[data-text-editor]:focus-within"]);
+    await driver.press("Control+a");
+    await user.type("buyers 50/s -> shop api x3 -> ledger db");
+    await user.expectCount(connection(/^(Buyers to Shop API|Shop API to Ledger DB)/), 2);
+    await user.expectCount(card(), 3);
+    await driver.press("Control+z");
+    await user.expectCount(card(/^Ledger DB/), 0);
+    await driver.press("Control+e");
+    await user.expectCount(["[data-text-editor]"], 0);
+  });
+
   await step("a Compose file imports", async () => {
     await importFromHome("compose.yaml", compose);
     await user.click(["dialog input[inputmode=decimal]"]);

@@ -1,4 +1,6 @@
+import type { Design } from "#src/core/design/document.ts";
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
+import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
 import { type InputFile, identifyFile } from "#src/io/files/identify-file.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
@@ -32,7 +34,7 @@ const handlers: Handlers = {
     for (const { file, ...input } of files) {
       const problem = checkFileSize(file.size);
       const bytes = new Uint8Array(await (problem === null ? file : file.slice(0, sampleBytes)).arrayBuffer());
-      if (problem === null) inputs.push({ ...input, bytes });
+      if (problem === null) inputs.push({ ...input, bytes, keepsWording: true });
       else {
         const { isLoadTest } = identifyFile({ ...input, bytes });
         outcomes.push({ type: "error", path: input.path, problems: [problem], ...(isLoadTest && { isLoadTest }) });
@@ -60,4 +62,10 @@ const handlers: Handlers = {
   },
 };
 
-serveRequests(handlers);
+const loadText = () => import("#src/io/live-text/live-text.ts");
+
+serveRequests({
+  ...handlers,
+  showText: async (design: Design) => (await loadText()).showText(design),
+  editText: async (request: Parameters<TextEngine["editText"]>) => (await loadText()).editText(...request),
+});

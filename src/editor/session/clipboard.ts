@@ -5,7 +5,6 @@ import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
-import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Command, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
@@ -25,6 +24,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { formatTextError, planText } from "#src/io/text-syntax/plan-text.ts";
+import { upsertWithWording } from "#src/io/with-wording.ts";
 import { describeItems } from "./describe-items.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
@@ -169,7 +169,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       else reportOmitted(whole);
       return true;
     },
-    addFromText(parsedText, area) {
+    addFromText(parsedText, area, wording = "") {
       const { design, selectedNodes: selected } = current();
       const maxNodes = limits.nodes;
       const isWholeDesign =
@@ -180,7 +180,9 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       if (plan.isEmpty || plan.error !== null) return null;
       insertCount += 1;
       const operationId = `drawing ${insertCount}`;
-      if (!options.runInOperation(operationId, plan.undoLabel, upsertRecords, { records: plan.drawn, kinds }))
+      if (
+        !options.runInOperation(operationId, plan.undoLabel, upsertWithWording(wording), { records: plan.drawn, kinds })
+      )
         return null;
       if (isWholeDesign)
         options.runInOperation(

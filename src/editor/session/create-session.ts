@@ -197,6 +197,7 @@ export function createSession(options: SessionOptions): Session {
     store,
     run,
     runOrNotify,
+    applyDesign: edits.applyDesign,
     guardEdits: edits.guardEdits,
     undo: edits.undo,
     redo() {

@@ -7,6 +7,7 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { changesTraits } from "#src/core/inference/traits/traits.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
@@ -27,7 +28,8 @@ export interface EditControllerOptions {
   readonly onInvalidate: (scope: Exclude<ChangeScope, "drawing">) => void;
 }
 
-export interface EditController extends Pick<Session, "run" | "runOrNotify" | "guardEdits" | "checkpointField"> {
+export interface EditController
+  extends Pick<Session, "run" | "runOrNotify" | "applyDesign" | "guardEdits" | "checkpointField"> {
   /** Like `runOrNotify`, but never merges into the active field's undo step. Use it for asynchronous changes. */
   runAsSeparateStep<Args>(label: string, command: Command<Args>, args: Args): boolean;
   /**
@@ -126,6 +128,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     command: Command<Args>,
     args: Args,
     mergeKey: MergeKey | null,
+    isInferred = false,
   ): (Pick<Problem, "message"> & Partial<Problem>) | null {
     const before = getState().design;
     const outcome = command(before, args);
@@ -137,10 +140,9 @@ export function createEditController(options: EditControllerOptions): EditContro
     const atMs = clock.nowMs();
     const previousStep = history.findMergeableStep(mergeKey, atMs);
     const stepStart = previousStep && applyOwnChange(before, invertChange(previousStep.change));
-    // A half-typed name must leave no trace in the guesses, so each keystroke renames the design from before the first.
-    const origin = stepStart !== null && isRename(edit, stepStart) ? stepStart : before;
-    const edited = origin === before ? outcome.value : applyChange(origin, edit);
-    const inferred = affectsTraffic(edit) ? finishEdit(origin, edited) : edited;
+    const { origin, edited, inferred } = isInferred
+      ? { origin: before, edited: outcome.value, inferred: outcome.value }
+      : inferEdit(before, outcome.value, edit, stepStart);
     const difference = inferred === outcome.value ? edit : diffDesigns(before, inferred);
     if (isEmpty(difference)) return null;
     const design = applyChange(before, difference);
@@ -226,6 +228,10 @@ export function createEditController(options: EditControllerOptions): EditContro
     },
     runOrNotify: (label, command, args, gesture = null) =>
       runWithMergeKey(label, command, args, mergeKeyOf(label, gesture)),
+    applyDesign(label, design, operationId) {
+      if (!checkEditable()) return "This design is read-only.";
+      return applyCommand(label, () => succeed(design), null, { operationId }, true)?.message ?? null;
+    },
     runAsSeparateStep: (label, command, args) => runWithMergeKey(label, command, args, null),
     runInOperation: (operationId, label, command, args) => runWithMergeKey(label, command, args, { operationId }),
     undo,
@@ -269,6 +275,18 @@ export function createEditController(options: EditControllerOptions): EditContro
       };
     },
   };
+}
+
+function inferEdit(
+  before: Design,
+  after: Design,
+  edit: Change,
+  stepStart: Design | null,
+): Record<"origin" | "edited" | "inferred", Design> {
+  // A half-typed name must leave no trace in the guesses, so each keystroke renames the design from before the first.
+  const origin = stepStart !== null && isRename(edit, stepStart) ? stepStart : before;
+  const edited = origin === before ? after : applyChange(origin, edit);
+  return { origin, edited, inferred: affectsTraffic(edit) ? finishEdit(origin, edited) : edited };
 }
 
 /** Whether a change only renames one item that a design has. A shape doesn't count, because its text can resize it. */

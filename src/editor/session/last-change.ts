@@ -1,5 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { SessionState } from "./session.ts";
 import type { MergeKey } from "./undo-history.ts";
 
@@ -7,8 +8,8 @@ interface AnalyzedSnapshot {
   readonly state: EvaluatedState;
   /** The session's `modelRevision` at this snapshot. */
   readonly revision: number;
-  /** Identifies the input field edit that was in progress at this snapshot, if any. */
-  readonly fieldEdit: number | null;
+  /** Identifies the field edit or operation that was in progress at this snapshot, if any. */
+  readonly fieldEdit: MergeKey | null;
 }
 
 /**
@@ -33,13 +34,14 @@ export function trackLastChange(store: StoreApi<SessionState>, getMergeKey: () =
     latest = {
       state: after,
       revision,
-      fieldEdit: mergeKey !== null && "fieldEdit" in mergeKey ? mergeKey.fieldEdit : null,
+      fieldEdit: mergeKey !== null && "gesture" in mergeKey ? null : mergeKey,
     };
     if (previous === null) return;
     const hasSameWhatIf = previous.state.whatIfEffects === whatIfEffects;
     const continuesChange =
       hasSameWhatIf &&
-      (previous.revision === revision || (previous.fieldEdit !== null && previous.fieldEdit === latest.fieldEdit));
+      (previous.revision === revision ||
+        (previous.fieldEdit !== null && sameJson(previous.fieldEdit, latest.fieldEdit)));
     const before = continuesChange ? lastChange?.before : previous.state;
     // Clearing the what-if isn't reported as a change.
     const isWhatIfCleared = previous.revision === revision && !hasSameWhatIf && whatIfEffects.length === 0;

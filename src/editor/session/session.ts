@@ -183,6 +183,11 @@ export interface Session {
   /** Like `run`, but shows the error as a toast. Returns true on success. */
   runOrNotify<Args>(label: string, command: Command<Args>, args: Args, gesture?: string | null): boolean;
   /**
+   * Like `run`, for an edited design whose guesses are already up to date. Consecutive edits with the same operation ID
+   * merge into one undo step.
+   */
+  applyDesign(label: string, design: Design, operationId: string): string | null;
+  /**
    * Starts a field edit. All changes until `leaveField` merge into one undo step with the first change's label, or into
    * no step if they cancel out. Entering the active field again continues its step.
    */
@@ -243,7 +248,7 @@ export interface Session {
    * Adds the nodes in parsed text as one undo step and selects them. In an empty design, they're centered in `area`.
    * Returns a message that describes the change, or null if nothing changed.
    */
-  addFromText(parsedText: ParsedText, area?: PlacementArea): string | null;
+  addFromText(parsedText: ParsedText, area?: PlacementArea, wording?: string): string | null;
   /** Duplicates the selection and selects the copies. `move` overrides their default offset and parent group. */
   duplicateSelection(move?: { readonly by: Position; readonly container: string | null }): void;
   /** Deletes the selected items, except locked ones. A deleted frame leaves its contents. */

@@ -10,6 +10,7 @@ import { useSessionCommands } from "../ui-store/use-session.ts";
 /** Sizes in CSS pixels. */
 export interface PaneLayout {
   readonly right: number;
+  readonly text: number;
   /** The height of the right pane when it's docked below the canvas. */
   readonly low: number;
   readonly isLeftFolded: boolean;
@@ -41,6 +42,7 @@ const wideWindowWidth = 1600;
 function defaultLayout(): PaneLayout {
   return {
     right: window.innerWidth >= wideWindowWidth ? 480 : 404,
+    text: 400,
     // Use the full height on phones. On tablets, keep the canvas visible.
     low:
       window.innerWidth < 700 || window.innerHeight < 500 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
@@ -61,6 +63,7 @@ export function loadLayout(): PaneLayout {
   };
   return {
     right: size("right", rightPaneBounds, defaults.right),
+    text: size("text", rightPaneBounds, defaults.text),
     low: size("low", bottomPaneBounds, defaults.low),
     isLeftFolded: fields.get("isLeftFolded") === true,
     isRightFolded: fields.get("isRightFolded") !== false,

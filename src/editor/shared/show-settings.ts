@@ -2,6 +2,7 @@ import { useEffect } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { isTextFocusedSlice } from "#src/editor/ui-store/text-pane-state.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { revealAnalysisPane } from "./pane-layout.ts";
@@ -29,9 +30,10 @@ export function useInspectorVisibility(): void {
         const ui = uiStore(session);
         const wasClosed = ui.get(isInspectorHiddenSlice) || before.selectedNodes.size + before.selectedEdges.size === 0;
         // Undo and redo restore a selection along with the design, which must not cover their result.
-        const isRestored = now.design !== before.design;
+        // Neither must the text pane's cursor.
+        const isIndirect = now.design !== before.design || ui.get(isTextFocusedSlice);
         closeSettings(session);
-        ui.set(isInspectorHiddenSlice, wantsResult || (isRestored && wasClosed));
+        ui.set(isInspectorHiddenSlice, wantsResult || (isIndirect && wasClosed));
       }),
     [session],
   );

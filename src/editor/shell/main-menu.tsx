@@ -63,7 +63,7 @@ function MainEntries(): ReactElement {
     <MenuEntries
       entries={[
         // Controls that don't fit on a small screen move here.
-        ...entriesOf(isNarrow ? ["search", analyzeId, "share-best"] : []),
+        ...entriesOf(isNarrow ? ["search", "toggle-text", analyzeId, "share-best"] : []),
         ...entriesOf(hasZoomBar ? [] : ["fit", "arrange", "-"]),
         ...(isWide ? [moreTools] : []),
         ...entriesOf([...designActionIds, ...toolActionIds]),

@@ -127,10 +127,11 @@ function showRecords(session: Session, setting: "entities" | "endpoints", fitOf:
 }
 
 /** The `data-region` values, in the order that F6 cycles through them. */
-const regions: readonly string[] = ["palette", "canvas", "style", "dial", "pane", "inspector"];
+const regions: readonly string[] = ["text", "palette", "canvas", "style", "dial", "pane", "inspector"];
 
 /** Focus targets by priority: the region's selected item, and then its first focusable control. */
 const focusSelectors = [
+  "[data-text-editor]",
   '[role="tab"][aria-selected="true"]',
   '[role="option"][tabindex="0"]',
   ".react-flow__node.selected",

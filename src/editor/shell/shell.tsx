@@ -20,12 +20,14 @@ import {
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { settingsRequestSlice, useInspectorVisibility } from "#src/editor/shared/show-settings.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { textPaneToggle } from "#src/editor/ui-store/text-pane-state.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
+import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { ResizablePane } from "#src/editor/widgets/resizable-pane.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { CommandDialog } from "./command-dialog.tsx";
@@ -36,6 +38,8 @@ import { SessionBanners } from "./session-banners.tsx";
 import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
 import { ShortcutsDialog } from "./shortcuts-dialog.tsx";
+import textStyles from "./text-pane-frame.module.css";
+import { TextPaneFrame } from "./text-pane-frame.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { useNotices } from "./use-notices.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
@@ -43,6 +47,8 @@ import { useShortcuts } from "./use-shortcuts.ts";
 interface ShellProps {
   /** The component palette. Null in read-only views. */
   readonly palette: ReactNode;
+  /** The text pane, which replaces the palette while it's open. */
+  readonly text: ReactNode;
   /** The drawing tools in the top bar. */
   readonly tools: ReactNode;
   /** A row below the top bar. */
@@ -67,7 +73,7 @@ interface ShellProps {
 
 /** Lays out the editor's top bar, panes, and dialogs, and handles shortcuts. The caller supplies the content. */
 export function Shell(props: ShellProps) {
-  const { palette, tools, touchBar, canvas, quickAdd, loadSlider, pane, paneName, notices, onHome } = props;
+  const { tools, touchBar, canvas, quickAdd, loadSlider, pane, paneName, notices, onHome } = props;
   const session = useSessionCommands();
   const layout = usePaneLayout();
   const isTouchScreen = useMedia("(pointer: coarse)");
@@ -85,6 +91,8 @@ export function Shell(props: ShellProps) {
   });
   const isPaneOverlay = usePaneOverlay(isRightShown && canCollapsePane);
   const isBottomSheet = useMedia(smallTouchScreenQuery);
+  // On a small touch screen, the palette takes no space until the bottom bar opens it.
+  const palette = useToggleValue(textPaneToggle) && !isBottomSheet ? null : props.palette;
   useNotices();
   useShortcuts();
   const close = () => setDialog(null);
@@ -108,12 +116,13 @@ export function Shell(props: ShellProps) {
         people={props.people}
       />
       {props.bar}
-      <div className={styles["body"]}>
+      <div className={classNames(styles["body"], textStyles["body"])}>
         {props.summary === undefined ? null : (
           <section className={styles["summary"]} aria-label="Summary">
             {props.summary}
           </section>
         )}
+        <TextPaneFrame>{props.text}</TextPaneFrame>
         <main
           className={classNames(styles["stage"], isSequenceOpen && sequenceStyles["stage"])}
           data-palette={palette === null || layout.isLeftFolded ? undefined : ""}

@@ -1,4 +1,4 @@
-import { Eye, Gauge, Redo2, Undo2 } from "lucide-react";
+import { Code, Eye, Gauge, Redo2, Undo2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -40,6 +40,7 @@ export function TopBar({ onHome, onSearch, tools, people }: TopBarProps): ReactN
       <div className={styles["people"]}>{people}</div>
       <CommandPaletteButton className={styles["search"]} onClick={onSearch} />
       <ActionToggle id="reveal" label="Reveal metrics" icon={<Eye />} />
+      <ActionToggle id="toggle-text" label="Text" icon={<Code />} />
       <ActionToggle id={analyzeId} label="Analyze" icon={<Gauge />} />
       <Button className={styles["share"]} variant="primary" onClick={share?.action.run}>
         Share
@@ -63,7 +64,13 @@ function ActionToggle({ id, label, icon }: ActionToggleProps): ReactNode {
   const [shortcut] = action.shortcuts;
   return (
     <Tooltip content={label} shortcut={shortcut}>
-      <Button className={styles["toggle"]} icon={icon} pressed={isOn} aria-keyshortcuts={shortcut} onClick={action.run}>
+      <Button
+        className={styles["toggle"]}
+        icon={icon}
+        pressed={isOn}
+        aria-keyshortcuts={shortcut?.replace("Ctrl", "Control")}
+        onClick={action.run}
+      >
         {label}
       </Button>
     </Tooltip>

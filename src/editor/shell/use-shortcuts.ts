@@ -15,6 +15,7 @@ const globalShortcuts: ReadonlySet<string> = new Set([
   "Ctrl+S",
   "Ctrl+Shift+S",
   "Ctrl+O",
+  "Ctrl+E",
   "F6",
   "Shift+F6",
 ]);
@@ -32,7 +33,7 @@ export function useShortcuts(): void {
       const found = findAction(actionStore.getState().actions, event, session.store.getState());
       if (found === null || document.querySelector("dialog[open]") !== null) return;
       const { action, shortcut } = found;
-      if (isTextInput(event.target) && !globalShortcuts.has(shortcut)) return;
+      if (isTextInput(event.composedPath()[0]) && !globalShortcuts.has(shortcut)) return;
       if (handlesOwnKeys(event.target) && typesCharacter(shortcut) && shortcut !== "?") return;
       const isHidden = uiStore(session).get(isSequenceOpenSlice) && needsDiagram(action);
       // The browser's own zoom works on a sequence.
@@ -64,7 +65,7 @@ function findAction(
   return shortcut === null || action === undefined ? null : { action, shortcut };
 }
 
-function isTextInput(target: EventTarget | null): boolean {
+function isTextInput(target: EventTarget | undefined): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement)
     return true;

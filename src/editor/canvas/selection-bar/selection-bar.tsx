@@ -8,6 +8,7 @@ import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { isTextFocusedSlice } from "#src/editor/ui-store/text-pane-state.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -34,7 +35,8 @@ export function SelectionBar(): ReactElement | null {
   const isDocked = useMedia(smallTouchScreenQuery);
   const [first] = selected;
   const isYielding = useIsYielding(first?.id);
-  if (first === undefined) return null;
+  const isTextFocused = useUi(isTextFocusedSlice);
+  if (first === undefined || isTextFocused) return null;
   const node = selected.length === 1 && "kind" in first ? first : null;
   // On a small touch screen, the pane covers the dock.
   if ((isReadOnly && node === null) || ((isReadOnly || isDocked) && !isRightFolded)) return null;

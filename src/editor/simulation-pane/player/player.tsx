@@ -234,7 +234,7 @@ function PlayerMenuEntries() {
 }
 
 const popups = 'dialog[open], [role="menu"], [data-radix-popper-content-wrapper] > [role="dialog"]';
-const textFields = 'textarea, [contenteditable], input:not([type="radio"], [type="checkbox"])';
+const textFields = 'textarea, [contenteditable], [data-text-editor], input:not([type="radio"], [type="checkbox"])';
 
 /** Calls `stop` on Escape, unless the key closes a popup or leaves a text field. */
 function useEscapeToStop(stop: () => void): void {

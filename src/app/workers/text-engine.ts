@@ -1,0 +1,17 @@
+import type { Result } from "#src/core/util/result.ts";
+import type { TextEngine } from "#src/editor/session/text-engine.ts";
+import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
+import workerUrl from "./import.worker.ts?worker&url";
+
+const worker = createRpcWorker(workerUrl, "text");
+
+async function call<Value>(name: keyof TextEngine, request: unknown): Promise<Value> {
+  const result = await (worker.call(name, request) as Promise<Result<Value, string>>);
+  if (!result.ok) throw new Error(result.problem);
+  return result.value;
+}
+
+export const textEngine: TextEngine = {
+  showText: (design) => call("showText", design),
+  editText: (...request) => call("editText", request),
+};

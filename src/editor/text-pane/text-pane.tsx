@@ -1,0 +1,60 @@
+import { EditorState } from "@codemirror/state";
+import { EditorView, type ViewUpdate } from "@codemirror/view";
+import { type ReactElement, useCallback, useState } from "react";
+import type { TextEngine } from "#src/editor/session/text-engine.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { mountEditor } from "./mount-editor.ts";
+import { applyQuickFix, currentProblem } from "./problems.ts";
+import styles from "./text-pane.module.css";
+import { hidesGuesses, textViewField } from "./text-view-field.ts";
+
+/** The design in the text syntax. An edit in either one changes the other. */
+export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElement {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const isRedacted = useSession(({ redaction }) => redaction !== null);
+  const [update, setUpdate] = useState<ViewUpdate | null>(null);
+  const mount = useCallback(
+    (host: HTMLDivElement) =>
+      mountEditor(host, session, engine, [
+        EditorState.readOnly.of(isReadOnly),
+        hidesGuesses.of(isRedacted),
+        EditorView.updateListener.of(setUpdate),
+      ]),
+    [session, engine, isReadOnly, isRedacted],
+  );
+  return (
+    <div className={styles["pane"]} data-region="text">
+      <div ref={mount} className={styles["editor"]} data-text-editor />
+      {update && <Footer view={update.view} state={update.state} />}
+    </div>
+  );
+}
+
+function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactElement {
+  const problem = currentProblem(state);
+  return (
+    <div className={styles["footer"]}>
+      <span aria-live="polite" data-note={problem?.isNote}>
+        {problem && `Line ${state.doc.lineAt(problem.at.from).number}: ${problem.text} `}
+      </span>
+      {problem?.quickFix && !state.readOnly && (
+        <button type="button" onClick={() => applyQuickFix(view)}>
+          {problem.quickFix.label}
+        </button>
+      )}
+      {state.field(textViewField).hints.length > 0 && (
+        <p>
+          Gray text is a guess.
+          {!state.readOnly && (
+            <>
+              {" Click it to accept or change it. "}
+              <Kbd keys="Ctrl+." />
+            </>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}

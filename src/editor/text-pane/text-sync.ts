@@ -1,0 +1,235 @@
+import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
+import type { Design } from "#src/core/design/document.ts";
+import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import type { TextEngine } from "#src/editor/session/text-engine.ts";
+import { exitFocus } from "#src/editor/shared/active-focus.ts";
+import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import type { TextView } from "#src/io/live-text/text-view.ts";
+import { isCut, rebase } from "./run-base.ts";
+import { textChanges } from "./text-changes.ts";
+import { mapTextView, setTextView } from "./text-view-field.ts";
+
+interface TextSyncOptions {
+  readonly session: Session;
+  readonly engine: TextEngine;
+  /** Starts empty, and passes each of its transactions to `track`. */
+  readonly editor: { readonly state: EditorState; readonly composing: boolean; dispatch(spec: TransactionSpec): void };
+}
+
+/** Each promise resolves when the text and the design agree, or an input method is composing. */
+export interface TextSync extends Record<"flush" | "endRun" | "undo" | "redo" | "close", () => Promise<void>> {
+  track(transaction: Transaction): void;
+}
+
+/** Edits that the design doesn't have yet. A run is consecutive typing on one line, and makes one undo step. */
+interface Batch {
+  readonly runId: number;
+  changes: ChangeSet;
+  isSent?: true;
+}
+
+/** Every batch of a run edits the same `base`, so that a half-typed name leaves no trace. */
+interface Run {
+  readonly id: number;
+  readonly base: Design;
+  readonly area: PlacementArea | undefined;
+  /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
+  revert: ChangeSet;
+}
+
+const debounceMs = 150;
+const draftKey = "text pane";
+let runCount = 0;
+
+/** Keeps an editor's text and a session's design in step, in both directions. */
+export function createTextSync({ session, engine, editor }: TextSyncOptions): TextSync {
+  const { getState } = session.store;
+  let { design } = getState();
+  /** The design whose text is `stored`. */
+  let shown: Design | null = null;
+  let stored = "";
+  /** `stored`, plus the invalid lines that weren't applied. The batches lead from here to the editor's text. */
+  let settled = editor.state.doc;
+  const batches: Batch[] = [];
+  let run: Run | null = null;
+  /** An offset in the line that's being typed. */
+  let typingAt: number | null = null;
+  let typingRunId = 0;
+  let appliedRunId = 0;
+  let isApplying = false;
+  let isUndoing = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let work = Promise.resolve();
+
+  const unsubscribe = session.onChange((change, source, isUndo) => {
+    const before = design;
+    design = getState().design;
+    if (isApplying) {
+      if (change.nodes?.records.some((record) => record.before === undefined)) refitDiagram(session);
+      return;
+    }
+    const base = run && source === "remote" ? rebase(run.base, before, change) : null;
+    run = run && base && { ...run, base };
+    isUndoing ||= isUndo;
+    void flush();
+  });
+
+  function schedule(): void {
+    clearTimeout(timer);
+    timer = setTimeout(flush, debounceMs);
+  }
+
+  function flush(): Promise<void> {
+    clearTimeout(timer);
+    // Later typing waits for its own pause.
+    const last = batches.at(-1);
+    work = work
+      .then(() => settle(last))
+      .catch((error: unknown) => session.notify("problem", `Couldn't update the text: ${errorMessageOf(error)}`));
+    return work;
+  }
+
+  async function settle(last: Batch | undefined): Promise<void> {
+    while (!editor.composing) {
+      const [first] = batches;
+      if (shown !== design) await showDesign(design);
+      else if (first && last && batches.includes(last)) await applyBatch(first);
+      else return saveDraft();
+    }
+    schedule();
+  }
+
+  /** Changes the settled text, underneath the batches. */
+  function patch(edit: ChangeSet, view: TextView, movesCursor = false): void {
+    settled = edit.apply(settled);
+    let changes = edit;
+    let marks = mapTextView(view, textChanges(view.text, settled.toString()));
+    for (const batch of batches) {
+      [batch.changes, changes] = [batch.changes.map(changes, true), changes.map(batch.changes)];
+      marks = mapTextView(marks, batch.changes);
+    }
+    const cursor = movesCursor && !changes.empty && { selection: { anchor: endOf(changes) }, scrollIntoView: true };
+    editor.dispatch({ changes, effects: setTextView.of(marks), annotations: Transaction.remote.of(true), ...cursor });
+  }
+
+  async function showDesign(next: Design): Promise<void> {
+    const view = await engine.showText(next);
+    const old = isUndoing ? settled.toString() : stored;
+    const invalidLines = textChanges(old, settled.toString());
+    const edit = textChanges(old, view.text).map(invalidLines);
+    const marks = invalidLines.empty ? view : (await engine.editText(next, edit.apply(settled).toString())).view;
+    if (editor.composing || next !== design) return;
+    const isFirst = shown === null && !isUndoing;
+    shown = next;
+    stored = view.text;
+    if (run !== null) run.revert = run.revert.map(edit);
+    patch(edit, marks, isUndoing);
+    isUndoing = false;
+    if (isFirst) restoreDraft();
+  }
+
+  function runOf({ runId: id, changes }: Batch): Run {
+    // An occurrence that followed a rename can't be reverted once the user edits it.
+    run?.revert.iterChangedRanges((from, to) => {
+      if (changes.touchesRange(from, to)) run = null;
+    });
+    if (run?.id === id) return run;
+    // Pasting a line that was just cut restores its components with their IDs, positions, and styles.
+    const base = run?.revert.empty && isCut(run.base, design) ? run.base : getState().design;
+    const area = uiStore(session).get(placementAreaSlice)?.();
+    return { id, base, area, revert: ChangeSet.empty(settled.length) };
+  }
+
+  async function applyBatch(batch: Batch): Promise<void> {
+    batch.isSent = true;
+    const current = runOf(batch);
+    const text = batch.changes.apply(settled);
+    const typed = current.revert.map(batch.changes).apply(text).toString();
+    const { design: edited, view } = await engine.editText(current.base, typed, current.area);
+    // If nothing could be applied, the design still has its old lines, which might be outdated.
+    const wording = sameJson(edited.text, current.base.text)
+      ? (await engine.showText(edited)).text
+      : (edited.text?.lines ?? []).join("\n");
+    if (editor.composing || shown !== design) return;
+    // Focus would hide new components, and reject their positions.
+    exitFocus(session);
+    isApplying = true;
+    const rejection = session.applyDesign("Edit text", edited, `text ${current.id}`);
+    isApplying = false;
+    if (rejection === null) stored = wording;
+    else session.notify("problem", rejection);
+    if (shown !== design) appliedRunId = current.id;
+    shown = design;
+    run = { ...current, revert: textChanges(view.text, typed) };
+    batches.shift();
+    settled = text;
+    patch(textChanges(text.toString(), view.text), view);
+  }
+
+  /** Saves the text that the design doesn't have, so that it survives a reload. */
+  function saveDraft(): void {
+    const text = editor.state.doc.toString();
+    if (text !== stored) session.setDraft(draftKey, { text, over: stored, reason: "" });
+    else if (getState().drafts.has(draftKey)) session.setDraft(draftKey, null);
+  }
+
+  function restoreDraft(): void {
+    const draft = getState().drafts.get(draftKey);
+    if (draft?.over === editor.state.doc.toString() && !editor.state.readOnly)
+      editor.dispatch({ changes: textChanges(draft.over, draft.text) });
+  }
+
+  function track(transaction: Transaction): void {
+    const { changes, newDoc, startState } = transaction;
+    if (changes.empty) return;
+    if (transaction.annotation(Transaction.remote)) {
+      typingAt &&= changes.mapPos(typingAt);
+      return;
+    }
+    const addedLines = newDoc.lines - startState.doc.lines;
+    const line = typingAt === null ? null : startState.doc.lineAt(typingAt);
+    const isTyping = addedLines >= 0 && !transaction.isUserEvent("input.paste");
+    if (!(isTyping && line && changes.touchesRange(line.from, line.to))) typingRunId = ++runCount;
+    const last = batches.at(-1);
+    if (last?.runId === typingRunId && !last.isSent) last.changes = last.changes.compose(changes);
+    else batches.push({ runId: typingRunId, changes });
+    typingAt = endOf(changes);
+    saveDraft();
+    if (addedLines === 0 || transaction.isUserEvent("input.type")) schedule();
+    else void endRun();
+  }
+
+  function endRun(): Promise<void> {
+    typingAt = null;
+    return flush();
+  }
+
+  /** An invalid line isn't in the undo history, so if it's all that the last run typed, undo only reverts that line. */
+  function undo(): void {
+    if (appliedRunId === typingRunId || settled.toString() === stored) session.undo();
+    else [shown, run, isUndoing] = [null, null, true];
+  }
+
+  return {
+    track,
+    flush,
+    endRun,
+    undo: () => endRun().then(undo).then(flush),
+    redo: () => endRun().then(session.redo).then(flush),
+    close: () => flush().then(unsubscribe),
+  };
+}
+
+/** Returns the offset after the first change, in the new text. */
+function endOf(changes: ChangeSet): number {
+  let end = changes.newLength;
+  changes.iterChangedRanges((_from, _to, _newFrom, newTo) => {
+    end = Math.min(end, newTo);
+  });
+  return end;
+}
