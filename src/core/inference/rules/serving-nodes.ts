@@ -4,6 +4,7 @@ import {
   depthsFrom,
   forwards,
   isBackingKind,
+  isConsumerKind,
   isCoordinator,
   isService,
   isStore,
@@ -18,6 +19,7 @@ export function isProduct({ record }: SketchNode): boolean {
 
 export const isFeed = ({ source }: SketchEdge): boolean => isStore(source) || source.role === "broker";
 
+const brokerNouns = tokenize("queue topic bus broker stream");
 const backgroundNouns = tokenize("worker consumer");
 
 /** Returns true if a node's connections show that it's a service, although a word in its name suggests another type. */
@@ -47,6 +49,14 @@ export function servesRequests(node: SketchNode): boolean {
       outgoing.some(({ target }) => target.role === "store" && target.kind !== "data-warehouse")
     );
   if (isProduct(node)) return false;
+  // A broker has consumers, or loads an analytics store. Only application code serves a router from a cache or database.
+  if (role === "broker")
+    return (
+      isRouted &&
+      !hasAny(name, brokerNouns) &&
+      !outgoing.some(({ target }) => isConsumerKind(target.kind)) &&
+      outgoing.some(({ target }) => /^(?:cache|relational|document|key-value)/.test(target.kind))
+    );
   if (kind === "worker") return isRouted && !incoming.some(isFeed) && !hasAny(name, backgroundNouns);
   // A third party is a leaf that only services call.
   if (role === "external")
