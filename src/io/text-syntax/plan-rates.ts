@@ -3,43 +3,54 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
-import { confirmGuesses, singleRateRule } from "#src/core/design/guesses.ts";
+import { confirmGuesses, singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedNode, ParsedRate, ParseWarning } from "./parsed-text.ts";
 
 /**
  * Assigns the typed rates, in order, to the journeys that start at this component, matching read rates to reads and
  * write rates to writes.
+ * @param blocks the journeys of the text's blocks, which keep their own rates
  */
 export function planRates(
   node: DesignNode,
-  component: Pick<ParsedNode, "at" | "rates">,
+  component: Pick<ParsedNode, "at" | "rates" | "readFraction">,
   draft: Draft,
   warn: (warn: ParseWarning) => void,
+  blocks: readonly Journey[] = [],
 ): void {
-  const { at, rates = [] } = component;
+  const { at, readFraction } = component;
+  const note = (text: string): void => warn({ at, text, isNote: true });
+  if (readFraction !== undefined && !component.rates?.[0]?.isTotal)
+    warn({ at, text: "This percentage is ignored. Write it after a total rate, as in “1k/s 90% reads”." });
+  const rates = (component.rates ?? [])
+    .filter((rate) => addsToBlocks(rate, node, blocks, note))
+    .flatMap((rate) => splitRate(rate, readFraction));
   const [first] = rates;
   if (first === undefined) return;
   if (kindDirectory.isContainer(node.kind)) {
     warn({ at, text: `Journeys can't start at ${node.name || "a group"}, so the rate is ignored.` });
     return;
   }
+  const journeys = journeysFrom(draft, node.id).filter((journey) => !blocks.includes(journey));
   const journeysOf = (operation: ParsedRate["operation"]) =>
-    [...draft.journeys.values()].filter(
-      (journey) => journey.source === node.id && (journey.operation ?? "read") === operation,
-    );
+    journeys.filter((journey) => (journey.operation ?? "read") === operation);
   const existing = { read: journeysOf("read"), write: journeysOf("write") };
-  const note = (text: string): void => warn({ at, text, isNote: true });
-  if (first.isTotal && rates.length === 1 && setTotal(node, first.perSecond, draft, note)) return;
+  if (first.isTotal && rates.length === 1 && setTotal(node, journeys, first.perSecond, draft, note)) return;
   for (const [index, { operation, perSecond }] of rates.entries()) {
     const before = rates.slice(0, index).filter((rate) => rate.operation === operation).length;
     const isOnly = rates.filter((rate) => rate.operation === operation).length === 1;
     const { length } = existing[operation];
+    // "100% reads" needs no write journey.
+    if (readFraction !== undefined && perSecond === 0 && length === 0) continue;
     if (isOnly && length > 1) {
       const text = `${recordName(node)} has ${length} ${operation} journeys. This rate applies to the first one.`;
       warn({ at, text });
@@ -48,9 +59,53 @@ export function planRates(
   }
 }
 
+/** A rate that equals the total of the component's blocks only restates it. */
+function addsToBlocks(
+  { operation, perSecond, isTotal }: ParsedRate,
+  { id }: DesignNode,
+  blocks: readonly Journey[],
+  note: (text: string) => void,
+): boolean {
+  const own = blocks.filter((block) => block.source === id && (isTotal || block.operation === operation));
+  const total = sumBy(own, ({ ratePerSecond = 0 }) => ratePerSecond);
+  if (Math.abs(total - perSecond) < 1e-9 * perSecond) return false;
+  // If the blocks have most of the rate, it may be meant as their rounded total.
+  if (total > perSecond / 2)
+    note(`This rate adds to the ${formatRateOf(total)} of the journey blocks. If it's their total, remove it.`);
+  return true;
+}
+
+function splitRate(rate: ParsedRate, readFraction: number | undefined): readonly ParsedRate[] {
+  if (!rate.isTotal || readFraction === undefined) return [rate];
+  return [
+    { operation: "read", perSecond: roundToDigits(rate.perSecond * readFraction, 12) },
+    { operation: "write", perSecond: roundToDigits(rate.perSecond * (1 - readFraction), 12) },
+  ];
+}
+
+/** Guesses the mix of a total rate as if it were typed before its client's blocks, because a route freezes the mix. */
+export function guessMixesBeside(blocks: readonly Journey[], draft: Draft): void {
+  const others = [...draft.journeys.values()].filter((journey) => !blocks.includes(journey));
+  const isNewBeside = ({ id, source }: Journey): boolean =>
+    !draft.before.journeys.has(id) && blocks.some((block) => block.source === source);
+  if (!others.some(isNewBeside)) return;
+  const edges = [...draft.edges.values()].filter(({ settings }) => !sameJson(settings?.["calls"], {}));
+  const { journeys } = inferTraffic({ ...draft.design, edges: indexById(edges), journeys: indexById(others) });
+  for (const journey of [...journeys.values()].filter(isNewBeside)) {
+    // Inference didn't see the IDs of the blocks.
+    const id = journey.guessed?.["operation"] === writeShareRule ? draft.newId(journey.id) : journey.id;
+    draft.journeys.set(id, { ...journey, id });
+  }
+}
+
 /** Sets the total request rate that a component sends. Returns false if there's no way to divide it. */
-function setTotal(node: DesignNode, ratePerSecond: number, draft: Draft, note: (text: string) => void): boolean {
-  const journeys = journeysFrom(draft, node.id);
+function setTotal(
+  node: DesignNode,
+  journeys: readonly Journey[],
+  ratePerSecond: number,
+  draft: Draft,
+  note: (text: string) => void,
+): boolean {
   const [only] = journeys;
   // A total doesn't override the other rates in its own text.
   const isEdit = journeys.every((journey) => draft.before.journeys.get(journey.id) === journey);

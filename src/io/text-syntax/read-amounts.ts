@@ -136,7 +136,11 @@ const suffixes: readonly Suffix<Amounts>[] = [
   suffix(String.raw`${rate}\s${operation}`, (groups, before) => readRate(groups, groups[6], before)),
 ];
 
-const nodeSuffixes = [...factSuffixes, ...suffixes, ...unlabeledFactSuffixes];
+const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, ([number, reads]) =>
+  Number(number) > 100 ? null : { readFraction: toRatio(reads ? number : String(100 - Number(number))) },
+);
+
+const nodeSuffixes = [...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
 
 /**
  * Parses amounts from the end of the text. `rest` is the number of characters before them.

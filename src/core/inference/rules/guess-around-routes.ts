@@ -1,7 +1,8 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { forwards, retract, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { leadsTo } from "./keyword-matching.ts";
-import { carries, type Flow, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import { carries, type Flow, isOrdinaryCall, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import { isGeneralTraffic } from "./read-write-split.ts";
 import { leadsToBackend, servicesNamedBy } from "./routing.ts";
 import { routedCalls, serviceName } from "./target-groups.ts";
 import { hasUserShare } from "./weighted-calls.ts";
@@ -43,7 +44,9 @@ export function guessAroundRoutes({ node, flows, calls }: Visit): void {
     const usable = backends.filter((edge) => carries(edge, flow));
     if (node.listed.has(flow.journey.id)) return usable;
     const named = servicesNamedBy(flow.journey, usable);
-    const free = usable.filter((edge) => !taken.has(serviceOf(edge)) || named.includes(edge));
+    const isNeeded = (edge: SketchEdge): boolean =>
+      named.includes(edge) || (isGeneralTraffic(flow.journey) && hasUnlistedCall(edge.target));
+    const free = usable.filter((edge) => !taken.has(serviceOf(edge)) || isNeeded(edge));
     // A journey keeps the branch that it needs to reach a caller on its own route.
     const isCutOff = (caller: SketchNode): boolean =>
       caller.listed.has(flow.journey.id) && !free.some((edge) => leadsTo(edge, flow, (other) => other === caller));
@@ -60,6 +63,11 @@ export function guessAroundRoutes({ node, flows, calls }: Visit): void {
     const users = flows.filter((flow) => chosen.get(flow)?.includes(edge));
     if (flows.some((flow) => carries(edge, flow) && !users.includes(flow))) limitToJourneys(edge, users, "route");
   }
+}
+
+/** Whether a service's routes leave out one of its calls, which shows that it also serves other requests. */
+function hasUnlistedCall({ listed, outgoing }: SketchNode): boolean {
+  return listed.size > 0 && outgoing.some((edge) => isOrdinaryCall(edge) && !edge.isListed);
 }
 
 /** Removes the guesses that routes override, so that the user isn't asked about them. */

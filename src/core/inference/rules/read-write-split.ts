@@ -145,6 +145,11 @@ export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRat
 
 const suffix = /: (?:reads|writes)$/;
 
+/** Whether a journey is only a client's reads or writes, with no purpose of its own. */
+export function isGeneralTraffic({ name = "" }: Journey): boolean {
+  return suffix.test(name);
+}
+
 /** Updates a generated journey name to match its operation. */
 function nameFor({ name }: Journey, mix: Mix): Pick<Journey, "name"> {
   const operation = mix === "writes" ? "writes" : "reads";
