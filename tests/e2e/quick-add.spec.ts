@@ -128,6 +128,7 @@ test("quick add retains its text through Escape and a reload, and Up recalls ear
   await expect(componentNode(page, "API")).toBeVisible();
   await page.keyboard.press("/");
   await expect(quickAddField(page)).toHaveValue("api -> red");
+  await expect(page.getByRole("list", { name: "Suggestions" })).toBeVisible();
   await page.keyboard.press("Tab");
   await expect(quickAddField(page)).toHaveValue("api -> Redis");
   await page.keyboard.press("Enter");

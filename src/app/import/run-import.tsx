@@ -6,6 +6,7 @@ import { describeWorkerFailure, fileNameOf, pastedTextPath } from "#src/editor/i
 import { ProblemsDialog } from "#src/editor/import/problems-dialog.tsx";
 import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/import-request.ts";
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
+import { showTextPane } from "#src/editor/ui-store/text-pane-state.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -13,6 +14,7 @@ import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
 import { isBackup } from "#src/features/backup/model/read-backup.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import { detectInterviewFormat, scannedBytes } from "#src/io/interview-format.ts";
+import { titleIn } from "#src/io/with-wording.ts";
 import styles from "../application.module.css";
 import { currentSession } from "../services.ts";
 import workerUrl from "../workers/import.worker.ts?worker&url";
@@ -62,7 +64,7 @@ export async function runImport(input: ImportInput, host: ImportHost): Promise<v
     if (abort.signal.aborted) return;
 
     const openedPaths = new Set(read.value.flatMap((outcome) => (outcome.type === "design" ? [outcome.path] : [])));
-    for (const outcome of read.value) if (outcome.type === "design") openDesign(outcome, host);
+    for (const outcome of read.value) if (outcome.type === "design") openDesign(outcome, host, input.text);
     const failed = read.value.filter((outcome) => outcome.type === "error");
     const errors = failed.filter(({ isLoadTest }) => isLoadTest !== true);
     const results = files.filter(({ path }) => failed.some((outcome) => outcome.isLoadTest && outcome.path === path));
@@ -134,8 +136,15 @@ async function importArchive(file: File, host: ImportHost): Promise<boolean> {
 
 type OutcomeOf<Type> = Extract<FileOutcome, { readonly type: Type }>;
 
-function openDesign({ path, design, notes }: OutcomeOf<"design">, host: ImportHost): void {
-  host.onAdd(design);
+function openDesign({ path, design, notes }: OutcomeOf<"design">, host: ImportHost, pastedText = ""): void {
+  const [firstLine = "", secondLine] = design.text?.lines ?? [];
+  // A pasted design file can have wording too, but then it isn't a line of the pasted text.
+  const isSketch = pastedText.split("\n").some((line) => line.trim() === firstLine.trim() && line.trim() !== "");
+  if (isSketch && secondLine !== undefined) {
+    showTextPane();
+    // In the text pane, a comment isn't a note.
+    host.onAdd({ ...design, name: titleIn(firstLine) || design.name, annotations: new Map() });
+  } else host.onAdd(design);
   const [note, ...others] = notes;
   if (note === undefined) return;
   const name = quoteFileName(path);
@@ -176,7 +185,7 @@ async function importTextSyntax(text: string, host: ImportHost): Promise<boolean
   if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || needsConversion(text) || parsePastedText(text) === null)
     return false;
   const read = designFromText(text);
-  if (read.ok) host.onAdd(read.value);
+  if (read.ok) openDesign({ type: "design", path: pastedTextPath, design: read.value, notes: [] }, host, text);
   else showDialog(host, "Can't import the pasted text", <ProblemList problems={read.problem} />);
   return true;
 }

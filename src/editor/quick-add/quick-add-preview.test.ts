@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { previewQuickAdd } from "./quick-add-preview.ts";
-import { splitHighlights } from "./text-highlights.ts";
 
 const preview = (text: string) => previewQuickAdd(text, emptyDesign(), new Set(), undefined);
 
@@ -15,10 +14,9 @@ test("shows the types and connections as they are after inference", () => {
   );
 });
 
-test("highlights an unrecognized quantity as a warning", () => {
+test("warns at an unrecognized quantity", () => {
   const text = "api -> postgres 5Gbps";
-  const highlights = splitHighlights(text, preview(text)?.plan ?? { mentions: [], warnings: [] });
-  expect(highlights.filter(({ hasWarning }) => hasWarning).map((highlight) => highlight.text)).toEqual(["5Gbps"]);
+  expect(preview(text)?.plan.warnings.map(({ at }) => text.slice(at.from, at.to))).toEqual(["5Gbps"]);
 });
 
 test("adds a typed connection to the selected journey if its route lists the caller", () => {

@@ -7,10 +7,12 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { joiningJourney } from "#src/core/editing/journeys/toggle-connection.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 /** The result that the quick add text would produce. */
 export interface QuickAddPreview {
+  readonly parsed: ParsedText;
   readonly plan: TextPlan;
   /** The design after the text is applied and traffic is inferred. */
   readonly after: Design;
@@ -26,14 +28,15 @@ export function previewQuickAdd(
   journeyId: string | null = null,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
-  const plan = planText(parse(text, design), { ...area, design, selected });
+  const parsed = parse(text, design);
+  const plan = planText(parsed, { ...area, design, selected });
   const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
   const result = command(design, { records: plan.drawn, kinds: kindDirectory });
-  if (!result.ok || plan.isEmpty) return { plan, after: design };
+  if (!result.ok || plan.isEmpty) return { parsed, plan, after: design };
   const after = finishEdit(design, result.value);
   const guesses = describeGuesses(design, after);
   const summary = guesses.length === 0 ? plan.summary : `${plan.summary}. Assumes ${guesses.join(", ")}`;
-  return { plan: plan.summary === "" ? plan : { ...plan, summary }, after };
+  return { parsed, plan: plan.summary === "" ? plan : { ...plan, summary }, after };
 }
 
 /** The footer has one line, so it lists at most this many component types. */

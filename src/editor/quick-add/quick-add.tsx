@@ -1,17 +1,26 @@
-import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { flushSync } from "react-dom";
 import { kindDirectory } from "#library/catalog.ts";
-import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
+import type { Completion } from "#src/editor/shared/text-syntax/complete-at.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
+  useAction,
   useDesign,
   useIsReadOnly,
   useRegisteredActions,
@@ -20,18 +29,16 @@ import {
 } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
-import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { endsInJourneyBlock } from "#src/io/text-syntax/parse-journey-header.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import { formatTextError } from "#src/io/text-syntax/plan-text.ts";
+import { upsertWithWording } from "#src/io/with-wording.ts";
+import { pasteIntoPane } from "./paste-into-pane.ts";
 import styles from "./quick-add.module.css";
 import { QuickAddFooter } from "./quick-add-footer.tsx";
 import { previewQuickAdd } from "./quick-add-preview.ts";
-import { type Suggestions, suggestionsAt } from "./suggestions.ts";
-import { splitHighlights } from "./text-highlights.ts";
 import { useQuickAddHistory } from "./use-quick-add-history.ts";
 import { useTextParser } from "./use-text-parser.ts";
 
@@ -57,6 +64,7 @@ function QuickAddInput() {
   /** The last component added. If nothing is selected, text that starts with an arrow connects from it. */
   const lastAdded = useRef<ReadonlySet<string>>(new Set());
   const design = useDesign();
+  const hasTextPane = useAction("toggle-text") !== null;
   const selected = useSession((state) => state.selectedNodes);
   // Memoized so that the start position on an empty canvas stays fixed while the viewport follows the preview.
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
@@ -67,10 +75,16 @@ function QuickAddInput() {
     const start = selected.size > 0 ? selected : lastAdded.current;
     return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse, journeyId) : null;
   }, [isOpen, draft, design, selected, area, parse, journeyId]);
+  const [aids, setAids] = useState<typeof import("./typing-aids.tsx")>();
+  useEffect(() => {
+    if (isOpen) void import("./typing-aids.tsx").then(setAids);
+  }, [isOpen]);
+  const isAided = aids !== undefined && preview !== null && text === draft;
   const suggestions = useMemo(
-    () => (preview === null || text !== draft ? null : suggestionsAt(draft, caret, preview.after, preview.plan)),
-    [preview, text, draft, caret],
+    () => (isAided ? aids.completeAt(draft, caret, design) : []),
+    [isAided, aids, draft, caret, design],
   );
+  const [first] = suggestions;
   useEffect(() => {
     const reused = preview?.plan.mentions.flatMap(({ node, isNew }) => (isNew ? [] : [node]));
     setPreview(session, preview?.after ?? null, unique(reused ?? []));
@@ -110,7 +124,7 @@ function QuickAddInput() {
     if (error !== null) session.notify("problem", formatTextError(error));
     if (isEmpty || error !== null) return;
     const before = session.store.getState().design;
-    const command = inSelectedJourney(session, upsertRecords, true);
+    const command = inSelectedJourney(session, upsertWithWording(draft), true);
     if (!session.runOrNotify(undoLabel, command, { records: drawn, kinds: kindDirectory })) return;
     offerToUseNewEdge(session, before);
     const last = mentions.at(-1)?.node;
@@ -123,6 +137,17 @@ function QuickAddInput() {
   function replaceRange(value: string, { from, to }: TextRange): void {
     setValue(text.slice(0, from) + value + text.slice(to), from + value.length);
     field.current?.focus();
+  }
+
+  function complete({ insertText, at, selected }: Completion): void {
+    replaceRange(insertText, at);
+    field.current?.setSelectionRange(at.from + selected.from, at.from + selected.to);
+  }
+
+  function onPaste(event: ClipboardEvent): void {
+    // Lines that are pasted into a draft continue it.
+    if (text !== "" || !hasTextPane) return;
+    if (pasteIntoPane(session, event.clipboardData.getData("text/plain"), area)) event.preventDefault();
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {
@@ -142,9 +167,8 @@ function QuickAddInput() {
         submit();
         return true;
       }
-      const [first] = suggestions?.choices ?? [];
-      if (event.key === "Tab" && first !== undefined && suggestions !== null) {
-        replaceRange(first.insertText, suggestions.at);
+      if (event.key === "Tab" && first !== undefined) {
+        complete(first);
         return true;
       }
       const isUp = event.key === "ArrowUp" && !text.slice(0, selectionStart).includes("\n");
@@ -160,10 +184,10 @@ function QuickAddInput() {
 
   // Align the suggestion list with the word that it completes.
   useLayoutEffect(() => {
-    if (suggestions === null || highlights.current === null || panel.current === null) return;
-    const left = charLeftEdge(highlights.current, suggestions.at.from) - panel.current.getBoundingClientRect().left;
+    if (first === undefined || highlights.current === null || panel.current === null) return;
+    const left = charLeftEdge(highlights.current, first.at.from) - panel.current.getBoundingClientRect().left;
     panel.current.style.setProperty("--word", `${Math.round(left)}px`);
-  }, [suggestions]);
+  }, [first]);
 
   return (
     <div className={styles["place"]}>
@@ -180,33 +204,14 @@ function QuickAddInput() {
           if (!isInside && document.activeElement !== field.current) setIsOpen(false);
         }}
       >
-        {suggestions === null ? null : (
-          <SuggestionList
-            choices={suggestions.choices}
-            onSelect={(choice) => replaceRange(choice.insertText, suggestions.at)}
-          />
-        )}
+        {aids && first && <aids.SuggestionList choices={suggestions} onSelect={complete} />}
         <div className={styles["row"]}>
           <span className={styles["slash"]} aria-hidden="true">
             /
           </span>
           <div className={styles["words"]}>
             <div ref={highlights} className={styles["marks"]} aria-hidden="true" translate="no">
-              {preview === null
-                ? text
-                : splitHighlights(text, text === draft ? preview.plan : { mentions: [], warnings: [] }).map(
-                    (highlight) => (
-                      <span
-                        key={highlight.from}
-                        className={classNames(
-                          highlight.isKnown && styles["known"],
-                          highlight.hasWarning && styles["remarked"],
-                        )}
-                      >
-                        {highlight.text}
-                      </span>
-                    ),
-                  )}
+              {isAided ? <aids.HighlightedText text={text} preview={preview} /> : text}
               {/* A zero-width space gives an empty line its height. */}
               {"\u200b"}
             </div>
@@ -235,13 +240,14 @@ function QuickAddInput() {
                 if (!isImeActive) persistDraft(target.value === "" ? null : target.value);
               }}
               onCompositionEnd={({ currentTarget }) => persistDraft(currentTarget.value)}
-              onSelect={({ currentTarget }) => setCaret(currentTarget.selectionStart)}
+              onSelect={({ currentTarget }) => setCaret(currentTarget.selectionEnd)}
               onKeyDown={onKeyDown}
+              onPaste={onPaste}
             />
           </div>
         </div>
         {isOpen ? (
-          <QuickAddFooter plan={preview?.plan ?? null} canComplete={suggestions !== null} onApplyFix={replaceRange} />
+          <QuickAddFooter plan={preview?.plan ?? null} canComplete={first !== undefined} onApplyFix={replaceRange} />
         ) : null}
       </fieldset>
     </div>
@@ -262,38 +268,6 @@ function charLeftEdge(element: HTMLElement, charIndex: number): number {
     offset += length;
   }
   return element.getBoundingClientRect().left;
-}
-
-interface SuggestionListProps {
-  readonly choices: Suggestions["choices"];
-  readonly onSelect: (choice: Suggestions["choices"][number]) => void;
-}
-
-/**
- * Lists completions above the quick add field. Tab accepts the first one, and a click accepts any. Focus stays in the
- * field.
- */
-function SuggestionList({ choices, onSelect }: SuggestionListProps) {
-  return (
-    <ul className={styles["suggestions"]} aria-label="Suggestions">
-      {choices.map((choice, index) => (
-        <li key={choice.key}>
-          <button
-            type="button"
-            className={styles["suggestion"]}
-            tabIndex={-1}
-            onPointerDown={(event) => event.preventDefault()}
-            onClick={() => onSelect(choice)}
-          >
-            <ComponentTile kind={choice.kind} size={20} variant="soft" />
-            <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
-            <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>
-            {index === 0 ? <Kbd keys="Tab" /> : null}
-          </button>
-        </li>
-      ))}
-    </ul>
-  );
 }
 
 /**

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ParseWarning, Problem } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -15,9 +16,10 @@ import { baseName, isTerraformPath } from "../import/paths.ts";
 import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { designHeader } from "../text-syntax/declarations/parse-declarations.ts";
-import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
+import { hasJourneyBlock, hasRate, isSketch, withoutProse } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
 import { designDescription } from "../text-syntax/parse-pasted-text.ts";
+import { withWording } from "../with-wording.ts";
 import { explainUnsupported, findNearMiss, isLookalike } from "./explain-unsupported.ts";
 
 export interface InputFile {
@@ -28,6 +30,8 @@ export interface InputFile {
   readonly isFromFolder?: boolean;
   /** The name of that folder, which names the design. */
   readonly folderName?: string;
+  /** If true, a sketch's design stores its lines for the text pane. */
+  readonly keepsWording?: boolean;
 }
 
 /** A file with its format, before any reader has parsed it. */
@@ -98,11 +102,13 @@ function identifyText(
   const hasSketch = (): boolean => isUnknown && !isResult && isSketch(text) && findNearMiss(sample) === undefined;
   // In a folder, a sketch is the last resort, so that notes don't conflict with the design file next to them.
   const isDesign = isOwnFormat || (file.isFromFolder !== true && hasSketch());
+  const worded = (read: DesignReadResult, typed: () => string): DesignReadResult =>
+    read.ok && file.keepsWording ? { ...read, value: withWording(emptyDesign(), read.value, typed()) } : read;
   const open = (): DesignReadResult =>
     (isResult ? rejectLoadTest(name) : null) ??
     (recoveredListStart.test(text) ? rejectRecoveredList() : null) ??
-    (hasSketch() ? openDetectedText(name, text) : null) ??
-    (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
+    (hasSketch() ? worded(openDetectedText(name, text), () => withoutProse(text).text) : null) ??
+    (isTextSyntax ? worded(openText(name, raw), () => raw) : svgReader.readText?.(name, raw, kinds)) ??
     (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
   return { ...file, source: { ...file, text }, format, notes, isDesign, isLoadTest: isResult, open };
 }

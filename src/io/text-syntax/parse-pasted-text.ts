@@ -18,14 +18,20 @@ export const fence = /^\s*(?:```|~~~)\w*\s*$/;
 export const designDescription =
   /^\s{0,99}[^\n]{0,300}?\. [^\n]{0,300}?(?:Handles \d|no headroom|is overloaded\.|rejects? requests\.|Requests fail\.|SLOs?(?: not evaluated)?\.|loop forever|design unstable|Traffic misses|No traffic yet|peak load \(|No request rate is set|No reliable result|Only loads were)[^\n]{0,3000}\n[^\n>→#]{1,300}: \p{L}/u;
 
+export interface PastedText extends ParsedText {
+  /** The text without its fences and prose. Absent for an export. */
+  readonly wording?: string;
+}
+
 /**
  * Parses pasted text as text syntax if at least half its lines have an arrow, or if each line names a component.
  * Otherwise, returns null. Code fences and the sentences around the diagram are skipped.
  */
-export function parsePastedText(text: string, design?: Design): ParsedText | null {
+export function parsePastedText(text: string, design?: Design): PastedText | null {
   if (designHeader.test(text)) return parseTextSyntax(text.replace(new RegExp(fence, "gm"), ""), design);
   if (designDescription.test(text)) return null;
-  const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "" && !fence.test(line));
+  const unfenced = text.split(/\r\n|[\n\r]/).filter((line) => !fence.test(line));
+  const lines = unfenced.filter((line) => line.trim() !== "");
   // Don't count "#" note lines, unless an arrow comes before the "#".
   const countedLines = lines.filter((line) => {
     const note = line.search(/^\s*#|\s#\s/);
@@ -34,9 +40,10 @@ export function parsePastedText(text: string, design?: Design): ParsedText | nul
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
   if (!isDiagram && !isList(lines) && !hasJourneyBlock(text, design)) return null;
-  const statements = lines.filter((line) => !isSentence(line));
-  const parsed = parseTextSyntax(statements.join("\n"), design);
-  const skipped = lines.length - statements.length;
+  const statements = unfenced.filter((line) => !isSentence(line));
+  const wording = statements.join("\n").trim();
+  const parsed = { ...parseTextSyntax(wording, design), wording };
+  const skipped = unfenced.length - statements.length;
   const warning = { at: { from: 0, to: 0 }, text: `Skipped ${formatQuantity(skipped, "line")} of prose.` };
   return skipped === 0 ? parsed : { ...parsed, warnings: [warning, ...parsed.warnings] };
 }

@@ -11,8 +11,7 @@ import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
-import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
-import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
+import { type PastedText, parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
 import { writeSelectionAsText } from "#src/io/text-syntax/write-text-syntax.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
@@ -125,9 +124,9 @@ async function pasteMermaid(tools: CanvasTools, text: string, pointer: Position 
  * Pastes text as a diagram and offers to keep it as plain text until the next edit. Returns false if the text isn't a
  * diagram.
  */
-function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: string, pointer: Position | null): boolean {
+function pasteDiagram(tools: CanvasTools, parsed: PastedText | null, text: string, pointer: Position | null): boolean {
   const { session } = tools;
-  const message = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
+  const message = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view), parsed.wording);
   if (message === null) return false;
   // The pasted components are selected, but the analysis is more useful than a list of them.
   uiStore(session).set(isInspectorHiddenSlice, true);

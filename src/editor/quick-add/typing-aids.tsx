@@ -1,0 +1,61 @@
+// Completion and highlighting load when quick add first opens.
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
+import type { Completion } from "#src/editor/shared/text-syntax/complete-at.ts";
+import { highlight } from "#src/editor/shared/text-syntax/highlight.ts";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import styles from "./quick-add.module.css";
+import type { QuickAddPreview } from "./quick-add-preview.ts";
+
+export { completeAt } from "#src/editor/shared/text-syntax/complete-at.ts";
+
+/** Colors the syntax, and underlines existing components and warnings. */
+export function HighlightedText({ text, preview }: { readonly text: string; readonly preview: QuickAddPreview }) {
+  const { mentions, warnings } = preview.plan;
+  const underlines = [
+    ...mentions.filter(({ isNew }) => !isNew).map(({ at }) => ({ ...at, className: styles["known"] })),
+    ...warnings.map(({ at }) => ({ ...at, className: styles["remarked"] })),
+  ];
+  return highlight(text, preview.parsed, underlines).map(({ from, to, color, className }) => (
+    <span key={from} className={className} style={{ color }}>
+      {text.slice(from, to)}
+    </span>
+  ));
+}
+
+/** The list is short so that it doesn't cover the diagram. */
+const maxSuggestions = 3;
+
+interface SuggestionListProps {
+  readonly choices: readonly Completion[];
+  readonly onSelect: (choice: Completion) => void;
+}
+
+/**
+ * Lists completions above the quick add field. Tab accepts the first one, and a click accepts any. Focus stays in the
+ * field.
+ */
+export function SuggestionList({ choices, onSelect }: SuggestionListProps) {
+  const shown = choices.filter(({ kind }, index) => index < maxSuggestions || kind === plainKind);
+  return (
+    <ul className={styles["suggestions"]} aria-label="Suggestions">
+      {shown.map((choice, index) => (
+        <li key={choice.title}>
+          <button
+            type="button"
+            className={styles["suggestion"]}
+            tabIndex={-1}
+            onPointerDown={(event) => event.preventDefault()}
+            onClick={() => onSelect(choice)}
+          >
+            {choice.kind && <ComponentTile kind={choice.kind} size={20} variant="soft" />}
+            <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
+            <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>
+            {index === 0 ? <Kbd keys="Tab" /> : null}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

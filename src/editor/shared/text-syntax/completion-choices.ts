@@ -1,0 +1,111 @@
+import { catalog } from "#library/catalog.ts";
+import { hostingsFor, machinesFor } from "#src/core/component-api/deployment/hostings.ts";
+import { nameEntries } from "#src/core/component-api/names/name-table.ts";
+import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
+import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
+import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";
+import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { writeJourneyHeader } from "#src/io/text-syntax/write-amounts.ts";
+import { plainKind } from "../components/node-suggestions.ts";
+
+export interface Choice {
+  readonly title: string;
+  readonly hint: string;
+  readonly kind?: string;
+  /** Defaults to the title. */
+  readonly insertText?: string;
+}
+
+export const callChoices: readonly Choice[] = Object.entries({
+  "on read": "Only for reads",
+  "on write": "Only for writes",
+  "on miss": "After a cache miss",
+  "on hit": "After a cache hit",
+  always: "For every request",
+  async: "Doesn't block the caller",
+  synchronous: "Blocks the caller",
+  "timeout 2s": "",
+  "3 retries": "",
+  "batch 100": "Requests per call",
+  "as read": "",
+  "as write": "",
+  "in a transaction": "",
+  idempotent: "Safe to retry",
+  optional: "The caller ignores failures",
+}).map(([title, hint]) => ({ title, hint }));
+
+/** Lists the component types, then the products that have a preset named after them, then the other products. */
+export const catalogChoices: () => readonly Choice[] = once(() => {
+  const kinds = [...catalog.values()].filter(({ id, isContainer }) => !isContainer && id !== plainKind);
+  const products = kinds.flatMap(({ id: kind, title: hint, presets }) =>
+    nameEntries
+      .filter((entry) => entry.kind === kind && entry.nameClass === "product" && entry.scope !== "preset-only")
+      .map(({ spelling: title }) => {
+        const isCommon = presets.some((preset) => preset.title.includes(title));
+        return { title, hint, kind, rank: title.length + (isCommon ? 0 : 100) };
+      }),
+  );
+  return [
+    ...kinds.map(({ id, title }) => ({ title, hint: "Type", kind: id })),
+    ...products.sort(ascending(({ rank }) => rank)),
+  ];
+});
+
+interface NodeChoices {
+  readonly settings: readonly Choice[];
+  readonly machines: readonly Choice[];
+}
+
+const cache = new Map<string, NodeChoices>();
+
+/** Lists the settings and machines that apply to a component. */
+export function choicesFor(node: DesignNode): NodeChoices {
+  const kind = catalog.get(node.kind);
+  const values = { ...presetForNode(node), ...node.settings };
+  if (kind === undefined || kind.check(values).length > 0) return { settings: [], machines: [] };
+  return getOrCreate(cache, JSON.stringify([kind.id, values]), () => {
+    const deployment = kind.deployment(values);
+    const hostings = deployment?.hosting ? [deployment.hosting] : hostingsFor(kind.id, deployment?.product?.id);
+    const applies: Readonly<Record<string, unknown>> = {
+      Model: kind.resolve(values)["model"],
+      "Managed service": kind.managedService(values) !== null,
+      cpusPerInstance: deployment !== null,
+    };
+    const fields = kind.form.filter(({ name, group }) => applies[name] ?? applies[group] ?? true);
+    return {
+      settings: fields.flatMap((field) => writeSetting(field, values).map((title) => ({ title, hint: "" }))),
+      machines: (deployment ? hostings : []).flatMap(machinesFor).map(({ id, cpus, memoryBytes }) => ({
+        title: id,
+        hint: `${cpus} vCPU, ${Math.round(memoryBytes / 2 ** 29) / 2} GiB`,
+      })),
+    };
+  });
+}
+
+/** The parser reads these titles as phrases with another meaning. */
+const ambiguousTitle = /^(?:retries|max connections per instance)(?=:)/;
+
+/** Writes a number with its current value, and any other setting once for each choice. */
+function writeSetting(field: SettingField, values: Settings): readonly string[] {
+  const { name, input, choices = [], defaultValue } = field;
+  // Under another name, a field has no short form such as "x4".
+  const write = (value: unknown): string =>
+    writeFact("value", value as JsonValue, [{ ...field, name: "value" }]).replace(ambiguousTitle, `settings.${name}`);
+  if (input === "switch") return ["yes", "no"].map((value) => `${write(true)}: ${value}`);
+  if (input !== "number" && input !== "integer") return choices.flatMap(({ value }) => (value ? write(value) : []));
+  return [write(values[name] ?? defaultValue).replace(/null$/, "none"), ...(name === "zones" ? ["multi-AZ"] : [])];
+}
+
+/** Each choice starts a block that restates a journey. */
+export function journeyChoices(design: Design): readonly Choice[] {
+  return [...design.journeys.values()].flatMap((journey) => {
+    const source = design.nodes.get(journey.source);
+    if (source === undefined) return [];
+    const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(recordName(source))} -> `;
+    return { title: `journey ${recordName(journey)}`, hint: "", kind: source.kind, insertText };
+  });
+}

@@ -1,0 +1,54 @@
+import { unique } from "#src/core/util/collections.ts";
+import type { ParsedText, TextRange } from "#src/io/text-syntax/parsed-text.ts";
+
+export interface Highlight extends TextRange {
+  /** A CSS color. Empty for plain text. */
+  readonly color?: string;
+  readonly className?: string | undefined;
+}
+
+const gray = "var(--muted)";
+const green = "var(--data)";
+const purple = "var(--compute)";
+
+/** Splits the whole text into consecutive ranges that each have one style. `overlays` add to the syntax colors. */
+export function highlight(text: string, parsed: ParsedText, overlays: readonly Highlight[] = []): readonly Highlight[] {
+  const layers = [...colorLayers(text, parsed), ...overlays];
+  const ends = unique([text.length, ...layers.flatMap(({ from, to }) => [from, to])])
+    .filter((offset) => offset > 0 && offset <= text.length)
+    .sort((a, b) => a - b);
+  return ends.map((to, index) => {
+    const covering = layers.filter((layer) => layer.from < to && to <= layer.to);
+    return Object.assign({}, ...covering, { from: ends[index - 1] ?? 0, to });
+  });
+}
+
+/** A later range paints over an earlier one. */
+function* colorLayers(
+  text: string,
+  { nodes, arrows, notes, facts = [], journeys = [] }: ParsedText,
+): Generator<Highlight> {
+  /** Colors a range as values, except for the user's own words in it. */
+  function* valuesAround(words: string, at: TextRange): Generator<Highlight> {
+    const from = text.indexOf(words, at.from);
+    const to = from + words.length;
+    yield { ...at, color: green };
+    if (from >= 0 && to <= at.to) yield { from, to: text[to] === ":" ? to + 1 : to, color: "" };
+  }
+  for (const { at, span = at } of nodes)
+    yield* [
+      { ...span, color: green },
+      { ...at, color: "" },
+    ];
+  for (const { at } of facts) if (at) yield { ...at, color: green };
+  for (const { nodeIndex, flow, label = "" } of arrows.flatMap(({ to }) => to ?? [])) {
+    const at = nodes[nodeIndex]?.labelAt;
+    if (at && flow) yield* valuesAround(label, { ...at, from: at.from + 1 });
+  }
+  for (const { at, name } of journeys) {
+    const keywordEnd = at.from + "journey".length;
+    yield { ...at, color: purple };
+    yield* valuesAround(name, { ...at, from: keywordEnd });
+  }
+  for (const { at } of [...arrows, ...notes]) yield { ...at, color: gray };
+}

@@ -1,0 +1,13 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
+
+const maxCachedLines = 2000;
+const cache = new Map<string, ParsedText>();
+
+/** Parses one line without its context. The cache lets a keystroke parse only the line that it changes. */
+export function parseLine(line: string): ParsedText {
+  if (cache.size > maxCachedLines) cache.clear();
+  // Out of context, a journey header is only recognized before a brace.
+  return getOrCreate(cache, line, () => parseTextSyntax(/^\s*journey [^{]*$/i.test(line) ? `${line}{` : line));
+}
