@@ -42,9 +42,9 @@ import { usePinchZoom } from "./keyboard/pinch-zoom.ts";
 import { useTabOrder } from "./keyboard/tab-order.ts";
 import { useTypeToEdit } from "./keyboard/type-to-edit.ts";
 import { useWheelZoom } from "./keyboard/wheel-zoom.ts";
+import { PlaybackHost } from "./lazy-overlays.tsx";
 import { usePointerPosition } from "./placement/drop-positions.ts";
 import { getPlacementArea } from "./placement/placement-area.ts";
-import { PlaybackDots } from "./playback-dots.tsx";
 import { PresentHost } from "./presentation/present-host.tsx";
 import { FlowSurface } from "./react-flow-surface.tsx";
 import { useFlowView } from "./react-flow-viewport.ts";
@@ -117,7 +117,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
         <div className={styles["diagram"]} inert={isSequenceOpen}>
           <ScreenReaderOutline />
           <FlowSurface />
-          <PlaybackDots />
+          <PlaybackHost />
           <EmptyHint />
           <InkHost frame={inputFrame} />
           <Overlay frame={inputFrame} />

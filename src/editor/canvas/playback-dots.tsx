@@ -12,20 +12,11 @@ import styles from "./canvas.module.css";
 import { useCanvasTools } from "./canvas-context.ts";
 import { clearContext } from "./clear-context.ts";
 
-const reducedMotionQuery = "(prefers-reduced-motion: reduce)";
 const colorTokens = ["--brand", "--over", "--panel", "--near"] as const;
 type DotColors = Readonly<Record<(typeof colorTokens)[number], string>>;
 
-/**
- * Draws the in-flight requests of a simulation run as dots on a canvas above the diagram. Draws nothing if the user
- * prefers reduced motion.
- */
+/** Draws the in-flight requests of a simulation run as dots on a canvas above the diagram. */
 export function PlaybackDots() {
-  const isShown = useUi(playbackSlice, (state) => state.run !== null);
-  return isShown && !matchMedia(reducedMotionQuery).matches ? <Dots /> : null;
-}
-
-function Dots() {
   const element = useRef<HTMLCanvasElement>(null);
   const tools = useCanvasTools();
   const playback = usePlaybackCommands();

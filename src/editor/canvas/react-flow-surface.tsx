@@ -28,7 +28,6 @@ import styles from "./canvas.module.css";
 import { type CanvasTools, useCanvas, useCanvasTools } from "./canvas-context.ts";
 import type { OpenMenu } from "./canvas-state.ts";
 import { isContainerKind } from "./canvas-store.ts";
-import { ComparisonLayer } from "./comparison/comparison-layer.tsx";
 import { containerAt } from "./containers.ts";
 import { DragOverlays } from "./drag-overlays.tsx";
 import { BundledEdges } from "./edges/bundled-edges.tsx";
@@ -45,6 +44,7 @@ import { dropOnDatabase } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { RatePrompt } from "./keyboard/rate-prompt.tsx";
+import { ComparisonHost } from "./lazy-overlays.tsx";
 import { SelectedName } from "./node-views/selected-name.tsx";
 import { AnnotationNode } from "./nodes/annotation-node.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
@@ -144,7 +144,7 @@ const layers = (
     <ShardOverlays />
     <GroupsHost />
     <ProblemMarks />
-    <ComparisonLayer />
+    <ComparisonHost />
   </>
 );
 

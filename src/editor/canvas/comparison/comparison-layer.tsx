@@ -3,12 +3,7 @@ import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { findById, unique } from "#src/core/util/collections.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import {
-  type CanvasComparison,
-  comparisonFocusSlice,
-  comparisonSlice,
-  undimmedComparisonSlice,
-} from "#src/editor/ui-store/canvas-slices.ts";
+import { type CanvasComparison, comparisonFocusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
@@ -19,19 +14,13 @@ import { allItemIds, fitToItems, revealItems } from "../reveal-items.ts";
 import styles from "./comparison-layer.module.css";
 import { layoutRemovedItems, type RemovedItem, type RemovedItems } from "./removed-items.ts";
 
+const symbols = { new: "+", gone: "−", changed: "~" } as const;
+
 /**
  * Marks added, removed, and changed items with a symbol, an outline, and a label. It avoids color, which indicates
  * load.
  */
-export function ComparisonLayer() {
-  const undimmed = useUi(undimmedComparisonSlice);
-  const comparison = useUi(comparisonSlice) ?? undimmed;
-  return comparison === null ? null : <ComparisonMarkers comparison={comparison} />;
-}
-
-const symbols = { new: "+", gone: "−", changed: "~" } as const;
-
-function ComparisonMarkers({ comparison }: { readonly comparison: CanvasComparison }) {
+export function ComparisonLayer({ comparison }: { readonly comparison: CanvasComparison }) {
   const nodes = useCanvas((state) => state.nodes);
   const boxes = useCanvas((state) => state.boxes);
   const isFar = useCanvas((state) => state.detail !== "full");
