@@ -14,12 +14,14 @@ import type { Draft } from "./design-draft.ts";
 import type { EdgePlanner, PlannedEdge } from "./edge-planner.ts";
 import { canReplicate } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
-import type { CallOptions, ParsedArrow, ParseWarning } from "./parsed-text.ts";
+import type { CallOptions, ExactFact, ParsedArrow, ParseWarning } from "./parsed-text.ts";
 
 /** A call in a journey block. Its target can be behind routers and proxies. */
 export interface Hop extends PlannedEdge {
   readonly arrow: ParsedArrow;
   readonly flow: CallOptions;
+  /** True in a block with "from", where a call is direct and its label sets nothing. */
+  readonly isExact?: boolean;
 }
 
 /** Resolves groups to their members. Returns nothing for an arrow that routes don't list, such as a fallback. */
@@ -31,7 +33,7 @@ export function toHops(hop: Hop, { nodes }: Draft, groups: GroupResolver): reado
     flow.settings["mode"] === "replication" ||
     (roleOf(from) === "store" && roleOf(to) === "replica") ||
     (meaning === "copies" && canReplicate(from, to));
-  if (meaning === "shows" || isFallback === true || isReplication) return [];
+  if (meaning === "shows" || isFallback || flow.settings["condition"] === "fallback" || isReplication) return [];
   const link = meaning === "reads" && roleOf(to) === "broker" ? { source: hop.target, target: hop.source } : hop;
   const membersAt = (end: "source" | "target") =>
     groups.resolve(link, end).ids.filter((id) => roleOf(kindOf(id)) !== "container");
@@ -94,6 +96,21 @@ export function reusesPath(
   return true;
 }
 
+/** Returns the values of a hop that belong to its connection, and not to the one call. */
+function connectionValues({
+  meaning,
+  label = "",
+  isLiteral,
+  isExact,
+  flow,
+}: Hop): Record<"settings" | "fields", readonly ExactFact[]> {
+  const callKeys = ["calls", "operation", "condition", ...(isExact ? ["weight", "parallel", "settings.of"] : [])];
+  const isShared = ([key]: ExactFact): boolean => !callKeys.includes(key);
+  const isAsync = meaning === "sends" || (!isLiteral && !isExact && /\basync\b/i.test(label));
+  const settings = Object.entries({ ...(isAsync && { mode: "asynchronous" }), ...flow.settings });
+  return { settings: settings.filter(isShared), fields: flow.fields?.filter(isShared) ?? [] };
+}
+
 /** Adds the connections that the blocks need, and applies the settings that belong to a connection, such as timeouts. */
 export function connectHops(
   hops: readonly Hop[],
@@ -107,17 +124,16 @@ export function connectHops(
   }
   const typed = new Map<string, JsonValue>();
   for (const hop of hops) {
-    const { source, target, at, meaning, flow } = hop;
-    const { calls: _calls, operation: _operation, condition: _condition, ...options } = flow.settings;
-    const isAsync = meaning === "sends" || (!hop.isLiteral && /\basync\b/i.test(hop.label ?? ""));
-    const settings = Object.entries({ ...(isAsync && { mode: "asynchronous" }), ...options });
-    if (settings.length === 0) continue;
+    const { source, target, at, flow } = hop;
+    const { settings, fields } = connectionValues(hop);
+    if (settings.length + fields.length === 0) continue;
     const isDirect = directEdge(draft, hop) !== undefined;
     const isPicked = flow.inRoute?.edgeNumber !== undefined;
     const edges = !isDirect
       ? (passThroughPath(draft.design, source, target) ?? []).filter((edge) => edge.source === source)
       : edgesBetween(draft, source, target).filter((edge) => !isPicked || edge === directEdge(draft, hop));
     for (const edge of edges) {
+      planner.setFlow(edge.id, { settings: {}, fields }, at);
       const name = `The connection from ${nodeName(draft.design, source)} to ${nodeName(draft.design, edge.target)}`;
       for (const [key, value] of settings) {
         if (key === "mode" && !isDirect && userSettings(edge)[key] !== value) {
@@ -150,7 +166,7 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
   for (const [id, { source, target }] of missing) edges.set(id, { id, source, target, guessed: {} });
   const inferred = inferTraffic({ ...draft.design, edges });
   const outgoing = groupBy([...edges.values()], ({ source }) => source);
-  for (const [id, { source, target }] of missing) {
+  for (const [id, { source, target, isExact }] of missing) {
     const isOther = (edge: DesignEdge): boolean => edge.id !== id && (draft.edges.has(edge.id) || missing.has(edge.id));
     const reached = reachableFrom([source], (node) =>
       outgoing
@@ -158,7 +174,7 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
         ?.filter(isOther)
         .map((edge) => edge.target),
     );
-    if (!reached.has(target)) continue;
+    if (isExact || !reached.has(target)) continue;
     // Resolving the whole design for each hop would take quadratic time.
     const nodes = [...inferred.nodes.values()].filter((node) => reached.has(node.id));
     const subgraph: Design = {

@@ -38,6 +38,13 @@ export class Cursor {
     return found;
   }
 
+  /** Like `matchSticky`, but advances past the match. */
+  takeSticky(pattern: RegExp): RegExpExecArray | null {
+    const found = this.matchSticky(pattern);
+    this.offset += found?.[0].length ?? 0;
+    return found;
+  }
+
   /**
    * Returns the offset of the next occurrence of a token, or the text length if there's none. Results are cached, so
    * repeated calls scan the text only once.

@@ -1,7 +1,15 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
-import type { TextRange } from "./parsed-text.ts";
+import type { TraitTable } from "#src/core/design/traits.ts";
+import type { ExactFact, TextRange } from "./parsed-text.ts";
+
+export interface RecordFacts {
+  readonly table: TraitTable;
+  readonly id: string;
+  readonly at: TextRange;
+  readonly facts: readonly ExactFact[];
+}
 
 /**
  * A mutable copy of a design that parsed text is applied to. Each record is either added or replaces the record with
@@ -17,9 +25,12 @@ export class Draft {
   fields: Pick<RecordBatch, "requirements" | "prices"> = {};
   /** Data volumes, which become sizes per call once the traffic is known. */
   readonly volumes: { edgeId: string; at: TextRange; bytesPerSecond: number; isInbound: boolean }[] = [];
-  readonly #ids = new Set<string>();
+  /** Values that can name a journey, and so apply once all journeys exist. */
+  readonly pendingFacts: RecordFacts[] = [];
+  readonly #ids: Set<string>;
 
-  constructor(before: Design) {
+  constructor(before: Design, reservedIds?: readonly string[]) {
+    this.#ids = new Set(reservedIds);
     this.before = before;
     this.nodes = new Map(before.nodes);
     this.edges = new Map(before.edges);
@@ -35,7 +46,7 @@ export class Draft {
   /** Creates a unique ID from the first of `candidates` that has characters allowed in an ID. */
   newId(...candidates: readonly string[]): string {
     const prefix = candidates.map((candidate) => toIdSlug(candidate)).find((slug) => slug !== "item") ?? "item";
-    const id = nextId(this.before, prefix.slice(0, 48), this.#ids);
+    const id = nextId({ ...this.before, journeys: this.journeys }, prefix.slice(0, 48), this.#ids);
     this.#ids.add(id);
     return id;
   }

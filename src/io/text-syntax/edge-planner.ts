@@ -12,6 +12,7 @@ import { tokenize } from "#src/core/inference/tokens.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { referringFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
@@ -72,7 +73,10 @@ export class EdgePlanner {
   }
 
   /** Sets the user's values on a connection. */
-  setFlow(id: string, { settings, fraction, isNoReply }: Omit<CallOptions, "text">, at: TextRange): void {
+  setFlow(id: string, flow: Omit<CallOptions, "text">, at: TextRange): void {
+    const { settings, fraction, isNoReply } = flow;
+    const facts = referringFacts(flow);
+    if (facts.length > 0) this.#draft.pendingFacts.push({ table: "edges", id, at, facts });
     const valid = Object.entries(settings).filter(([key, value]) => {
       if (key === "volume" || key === "inboundVolume") {
         this.#draft.volumes.push({ edgeId: id, at, bytesPerSecond: Number(value), isInbound: key !== "volume" });
@@ -171,25 +175,32 @@ export class EdgePlanner {
     return operation === null ? ids : ids.filter((id) => replicas.includes(id) === (operation === "read"));
   }
 
-  #draw({ meaning, at, label, isLiteral, isFallback, flow, source, target }: PlannedEdge): readonly string[] {
+  #labelOf({ at, label, flow }: PlannedEdge, isDisplayOnly: boolean): string | undefined {
+    const { isParallel, path, edgeNumber } = flow?.inRoute ?? {};
+    // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
+    const text = label ?? (isDisplayOnly && !edgeNumber ? flow?.text : isParallel && "in parallel");
+    if ((isParallel || path) && !isDisplayOnly)
+      this.#warn({ at, text: `To apply all of “${flow?.text}”, write this call in a journey block.` });
+    const name = text?.slice(0, limits.labelLength);
+    if (name !== text) this.#warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
+    return name;
+  }
+
+  #draw(planned: PlannedEdge): readonly string[] {
+    const { meaning, at, isLiteral, isFallback, flow, source, target } = planned;
     if (source === target) {
       this.#warn({ at, text: "A component can't call itself, so this connection is ignored." });
       return [];
     }
     const isDisplayOnly = meaning === "shows" || this.#touchesEmptyGroup(source, target, at);
-    // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
-    const text = label ?? (isDisplayOnly ? flow?.text : flow?.inRoute?.isParallel && "in parallel");
-    if (flow?.inRoute !== undefined && !isDisplayOnly)
-      this.#warn({ at, text: `To apply all of “${flow.text}”, write this call in a journey block.` });
-    const name = text?.slice(0, limits.labelLength);
-    if (name !== text) this.#warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
+    const name = this.#labelOf(planned, isDisplayOnly);
     const settings: Settings = {
       ...(meaning === "sends" && { mode: "asynchronous" }),
       ...(meaning === "copies" && canReplicate(this.#kind(source), this.#kind(target)) && { mode: "replication" }),
       ...(isFallback === true && { condition: "fallback" }),
       ...flow?.settings,
     };
-    const existing = this.#findExisting(`${source} ${target}`, isDisplayOnly, name, settings["condition"]);
+    const existing = this.#findExisting(planned, isDisplayOnly, name, settings["condition"]);
     let edge: DesignEdge = existing ?? { id: this.#draft.newId(`${source}-to-${target}`), source, target, guessed: {} };
     if (name !== undefined) {
       this.#labeledIds.add(edge.id);
@@ -216,18 +227,21 @@ export class EdgePlanner {
    * separate connection.
    */
   #findExisting(
-    ends: string,
+    { source, target, flow }: PlannedEdge,
     isDisplayOnly: boolean,
     name: string | undefined,
     condition: JsonValue | undefined,
   ): DesignEdge | undefined {
-    const all = (this.#byEnds.get(ends) ?? [])
+    const twins = (this.#byEnds.get(`${source} ${target}`) ?? [])
       .flatMap((id) => this.#draft.edges.get(id) ?? [])
       .filter(
         (edge) =>
           touchesShape(this.#draft, edge) || (isDisplayOnly ? edge.drawnOnly === true : !isExplicitlyDisplayOnly(edge)),
-      )
-      .filter(({ id }) => condition === undefined || (this.#conditions.get(id) ?? condition) === condition);
+      );
+    if (flow?.inRoute?.edgeNumber) return twins[flow.inRoute.edgeNumber - 1];
+    const all = twins.filter(
+      ({ id }) => condition === undefined || (this.#conditions.get(id) ?? condition) === condition,
+    );
     const [first, ...others] = all;
     if (name === undefined) {
       return all.find((edge) => condition !== undefined && userSettings(edge)["condition"] === condition) ?? first;

@@ -163,7 +163,7 @@ test.each([
   ["journey A: reads 1/s { }", "has no source", 0],
   ["journey A: 1/s { app -> api }", "assumed to be reads", 1],
   ["journey A: reads 1/s writes 2/s { app -> api }", "one rate", 1],
-  ["app 5/s; journey A: reads 1/s { app -> api }", "different total", 1],
+  ["app 5/s; journey A: reads 4/s { app -> api }", "adds to the 4", 2],
   ["app -> lb -> api; journey A: reads 1/s { app ~> api }", "mode isn't changed", 1],
   ["journey A: reads 1/s { app -> api\njourney B: reads 1/s { app -> api }", "closing brace", 2],
   ["api -> x, y: in parallel", "in a journey block", 0],

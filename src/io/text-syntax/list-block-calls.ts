@@ -1,4 +1,4 @@
-import type { Design, Journey } from "#src/core/design/document.ts";
+import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
@@ -20,6 +20,8 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { addStep, listVisits, mergeVisits, visitCounter } from "./block-visits.ts";
 import { directEdge, type Hop } from "./connect-hops.ts";
+import { referringFacts, resolveNames } from "./declarations/exact-items.ts";
+import type { Draft } from "./design-draft.ts";
 import {
   bypassesCache,
   type CallFields,
@@ -138,6 +140,28 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   }
   for (const caller of exactCallers) getOrCreate(lists, caller, () => []);
   return lists;
+}
+
+/** Returns the calls of one caller in a block with "from", which are only the written ones. */
+export function listExactCalls(draft: Draft, hops: readonly Hop[], warn: Block["warn"]): readonly Settings[] {
+  const steps = mergePrefixes(hops);
+  const groups = parallelGroups(steps);
+  return steps.map((hop, index) => {
+    const { label, flow, at } = hop;
+    const { calls, weight, operation, condition } = flow.settings;
+    const fields = resolveNames(referringFacts(flow), draft, at, warn);
+    return definedFields({
+      edge: directEdge(draft, hop)?.id,
+      label,
+      calls: flow.fraction === undefined ? calls : roundToDigits(flow.fraction * Number(calls ?? 1), 12),
+      weight,
+      operation,
+      condition,
+      of: fields.get("settings.of"),
+      parallel: fields.get("parallel") ?? groups[index],
+      path: flow.inRoute?.path,
+    });
+  });
 }
 
 /**

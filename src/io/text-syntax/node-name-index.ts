@@ -14,7 +14,7 @@ interface NodeQuery {
 }
 
 /** Returns the normalized name without its qualifier in parentheses, or null if it has no qualifier. */
-function baseNameOf(name: string): string | null {
+export function baseNameOf(name: string): string | null {
   const open = name.endsWith(")") ? name.lastIndexOf(" (") : -1;
   return open > 0 ? normalizeForSearch(name.slice(0, open)) : null;
 }

@@ -26,7 +26,7 @@ export function openDetectedText(name: string, source: string): DesignReadResult
 }
 
 /** A block without a rate, such as an answer to a question, edits a journey that the earlier lines define. */
-const routeEdit = /^[ \t]*journey "[^"\n]{1,400}" \{/m;
+export const routeEdit = /^[ \t]*journey "[^"\n]{1,400}" \{/m;
 
 /** Reads every line as text syntax. The file name becomes the design's name. */
 export function openText(name: string, text: string, isWholeDesign = true): DesignReadResult {

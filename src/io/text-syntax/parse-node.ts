@@ -31,6 +31,9 @@ interface ParseContext {
 /** Matches a list marker, as in "- api", "* api", or "1. api". It isn't part of the name. */
 const bullet = /^(?:[-*•]|\d{1,3}[.)])[ \t]+/;
 
+/** An ID can contain punctuation, but it ends before a label's colon or an arrow. */
+const exactId = /@(?!__proto__)((?:[\p{L}\p{M}\p{N}_]|:(?=\S)|[.-](?![.-]?>)){1,64})/uy;
+
 const article = /^(?:the|an?) +(?=\S)/i;
 
 /** Matches a name in Markdown emphasis or code, or in the borders of a text diagram, such as "| API |". */
@@ -86,6 +89,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   skipBlanks(cursor);
   const start = cursor.offset;
   const inQuotes = takeQuoted(cursor);
+  const id = inQuotes === null ? undefined : cursor.takeSticky(exactId)?.[1];
   const from = cursor.offset;
   const pairs = skipName(cursor, context);
   const isSentence = context !== null && (context.isSentence || matchVerb(cursor) !== null);
@@ -112,6 +116,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
       name: inQuotes === null ? plain : joinNonEmpty([inQuotes, plain], " "),
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,
+      ...(id && { id, hasExactId: true }),
       ...(typeText && { typeText }),
       ...amounts,
     },

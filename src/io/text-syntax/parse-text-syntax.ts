@@ -6,7 +6,7 @@ import { definedFields, hasKeys, indexById } from "#src/core/util/collections.ts
 import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
-import { takeJourneyHeader } from "./parse-journey-header.ts";
+import { takeExactHeader, takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
 import type {
   Amounts,
@@ -34,7 +34,7 @@ const arrowStart = /^[^\r\n;,#]/;
 
 const continuation = /^[^\r\n;#]/;
 
-const missingBrace = "The missing closing brace was added.";
+export const missingBrace = "Add the closing brace.";
 
 /** In a journey block, this target says that a caller makes no calls, or only the listed ones. */
 const noTarget = /^(?:nothing(?: else)?|none)$/i;
@@ -254,9 +254,7 @@ class TextSyntaxParser {
       this.#isSentence = true;
       return true;
     }
-    const and = this.#isSentence ? cursor.matchSticky(conjunction) : null;
-    if (and === null) return false;
-    cursor.offset += and[0].length;
+    if (!this.#isSentence || cursor.takeSticky(conjunction) === null) return false;
     this.#adjacentNode = undefined;
     return true;
   }
@@ -285,7 +283,10 @@ class TextSyntaxParser {
   }
 
   #openJourney(): boolean {
-    const journey = this.#scope.chain.isEmpty ? takeJourneyHeader(this.#cursor, this.#warnings, this.#design) : null;
+    if (!this.#scope.chain.isEmpty) return false;
+    const journey =
+      takeExactHeader(this.#cursor, this.#warnings, this.#nodes) ??
+      takeJourneyHeader(this.#cursor, this.#warnings, this.#design);
     if (journey === null) return false;
     if (this.#journey !== null) this.#warnings.push({ at: this.#journey.at, text: missingBrace });
     while (this.#journey !== null) {

@@ -39,7 +39,12 @@ export interface Fact {
   readonly value: JsonValue;
   /** True for "key: value", whose key and value are still as typed. */
   readonly isPair?: true;
+  /** True for a value that isn't a setting, such as a trait or an input range. */
+  readonly isField?: true;
 }
+
+/** A value by its path, such as "settings.order". It refers to other records by name. */
+export type ExactFact = readonly [path: string, value: JsonValue];
 
 /**
  * The numbers after a name, such as "x4" or "8 shards". They later become the component's settings. Percentages are
@@ -52,6 +57,8 @@ export interface Amounts {
   readonly mayBeTtl?: true;
   /** Request rates. Each one defines a journey. */
   readonly rates?: readonly ParsedRate[];
+  /** Divides a total rate, as in "4k/s 90% reads". */
+  readonly readFraction?: number;
   readonly shards?: number;
   readonly partitions?: number;
   readonly replicas?: { readonly count: number; readonly purpose: "read" | "failover" | null };
@@ -76,6 +83,7 @@ export interface CallOptions {
    */
   readonly fraction?: number;
   readonly isNoReply?: true;
+  readonly fields?: readonly ExactFact[];
   /** The options that exist only in a journey block. */
   readonly inRoute?: {
     readonly isParallel?: true;
@@ -112,6 +120,8 @@ export interface ParsedNode extends Amounts {
   readonly alias?: string;
   /** If an existing component has this ID, it matches regardless of its name. */
   readonly id?: string;
+  /** True for `"API"@api-2`, which matches or adds only the component with that ID. */
+  readonly hasExactId?: true;
   /** The text in parentheses after the name. */
   readonly typeText?: { readonly at: TextRange; readonly text: string; readonly isAmongFacts?: true };
   /** The index in `nodes` of the enclosing group. */
@@ -167,6 +177,8 @@ export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecon
   /** The offset after the closing brace. */
   readonly end?: number;
   readonly slos: Amounts;
+  /** The header's other values. Set only if it has "from", which makes the route exactly the listed calls. */
+  readonly exactFacts?: readonly ExactFact[];
   readonly isMean?: true;
   /** The index in `nodes` of the block's first component. Absent if the block is empty. */
   readonly sourceIndex?: number;

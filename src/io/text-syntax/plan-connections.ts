@@ -35,7 +35,7 @@ export interface PlannedLink {
  * @param ids the node ID of each parsed component
  */
 export function planConnections(
-  { nodes, arrows }: ParsedText,
+  { nodes, arrows, journeys }: ParsedText,
   ids: readonly string[],
   selected: ReadonlySet<string>,
   draft: Draft,
@@ -94,7 +94,8 @@ export function planConnections(
       const shared = listOptions(planned);
       const settings = { ...shared?.settings, ...own?.settings, ...planned.flow?.settings };
       const flow = { text: "", ...shared, ...own, ...planned.flow, settings };
-      const added = toHops({ ...planned, flow }, draft, groups);
+      const isExact = journeys?.[planned.arrow.journey.index]?.exactFacts !== undefined;
+      const added = toHops({ ...planned, flow, isExact }, draft, groups);
       hops.push(...added);
       if (added.length > 0) {
         routedCallees.add(planned.callee);

@@ -6,16 +6,18 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { definedFields, indexById, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, groupBy, indexById } from "#src/core/util/collections.ts";
 import type { Hop } from "./connect-hops.ts";
+import { setFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
 import { leadingOperation, reachedNodes, withUnusedAsyncCalls } from "./implied-calls.ts";
-import { listBlockCalls } from "./list-block-calls.ts";
+import { listBlockCalls, listExactCalls } from "./list-block-calls.ts";
 import { journeysNamed, similarJourneyName } from "./parse-journey-header.ts";
-import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextError } from "./parsed-text.ts";
-import { withoutUsers } from "./plan-rates.ts";
+import type { ParsedJourney, ParsedText, ParseWarning, TextError } from "./parsed-text.ts";
+import { guessMixesBeside, withoutUsers } from "./plan-rates.ts";
 import { withSlos } from "./plan-slos.ts";
 
 /** Applies a text's journey blocks. The constructor adds the journeys, and `finish` adds their routes. */
@@ -33,7 +35,7 @@ export class JourneyPlanner {
     this.#ids = ids;
     this.#draft = draft;
     this.#warn = warn;
-    for (const block of parsed.journeys ?? []) this.#add(block);
+    for (const block of parsed.journeys ?? []) if (!block.exactFacts) this.#add(block);
   }
 
   get journeys(): readonly Journey[] {
@@ -77,28 +79,49 @@ export class JourneyPlanner {
     this.#blocks.set(journey.id, block);
   }
 
-  /** Returns the rates typed after a component's name that no block covers. The others would count requests twice. */
-  uncoveredRates(id: string, { at, rates = [] }: ParsedNode): readonly ParsedRate[] {
-    return rates.filter(({ operation, perSecond, isTotal }) => {
-      const covering = this.journeys.filter((each) => each.source === id && (isTotal || each.operation === operation));
-      const total = sumBy(covering, ({ ratePerSecond = 0 }) => ratePerSecond);
-      if (covering.length > 0 && Math.abs(total - perSecond) > 1e-9 * perSecond)
-        this.#warn({ at, text: "This rate is ignored, because journey blocks give this component a different total." });
-      return covering.length === 0;
-    });
+  #hopsOf(block: ParsedJourney, hops: readonly Hop[]): readonly Hop[] {
+    return hops.filter(({ arrow }) => this.#parsed.journeys?.[arrow.journey?.index ?? -1] === block);
+  }
+
+  /** Blocks with "from" come last, so that the rates and SLOs after a component's name don't apply to them. */
+  #addExactBlocks(hops: readonly Hop[]): void {
+    const [draft, warn] = [this.#draft, this.#warn];
+    const exact = this.#parsed.journeys?.filter(({ exactFacts }) => exactFacts) ?? [];
+    if (exact.length === 0) return;
+    // Inference doesn't split a total into reads and writes once its client has other journeys.
+    const sources = exact.map(({ sourceIndex = -1 }) => this.#ids[sourceIndex]);
+    const totals = findSingleRates(draft.design).rates.filter(
+      ({ journey }) => sources.includes(journey.source) && !draft.before.journeys.has(journey.id),
+    );
+    for (const entry of withMixes(new Map(), new Map(totals.map((rate) => [rate, "both"]))))
+      draft.journeys.set(...entry);
+    for (const block of exact) this.#add(block);
+    for (const [id, block] of this.#blocks) {
+      const { at, slos, exactFacts, exactCallers } = block;
+      const journey = draft.journeys.get(id);
+      if (!exactFacts || !journey) continue;
+      draft.journeys.set(id, withSlos(journey, slos, at, warn));
+      const byCaller = groupBy(this.#hopsOf(block, hops), ({ source }) => source);
+      for (const index of exactCallers) getOrCreate(byCaller, this.#ids[index] ?? "", () => []);
+      const route = [...byCaller].map(([caller, own]) => ({ caller, calls: listExactCalls(draft, own, warn) }));
+      const facts = route.length > 0 ? [...exactFacts, ["route", route] as const] : exactFacts;
+      setFacts(draft, { table: "journeys", id, at, facts }, warn);
+    }
   }
 
   /** Sets the SLOs and routes, once all connections exist. Returns the first error, or null. */
   finish(hops: readonly Hop[]): TextError | null {
-    if (this.#blocks.size === 0) return null;
+    const blocks = [...this.#blocks];
+    guessMixesBeside(this.journeys, this.#draft);
+    this.#addExactBlocks(hops);
+    if (blocks.length === 0) return null;
     const [draft, warn] = [this.#draft, this.#warn];
     const design = inferTraffic(draft.design);
-    const planned = [...this.#blocks].flatMap(([id, block]) => {
+    const planned = blocks.flatMap(([id, block]) => {
       const journey = draft.journeys.get(id);
       if (journey === undefined) return [];
       const exactCallers = new Set(block.exactCallers.flatMap((index) => this.#ids[index] ?? []));
-      const own = hops.filter(({ arrow }) => this.#parsed.journeys?.[arrow.journey?.index ?? -1] === block);
-      const lists = listBlockCalls({ design, journey, exactCallers, warn }, own);
+      const lists = listBlockCalls({ design, journey, exactCallers, warn }, this.#hopsOf(block, hops));
       const route = [...lists].map(([caller, calls]) => ({ caller, calls: calls.map(({ at: _, ...call }) => call) }));
       const routed = { ...withSlos(journey, block.slos, block.at, warn), ...(route.length > 0 && { route }) };
       draft.journeys.set(id, routed);

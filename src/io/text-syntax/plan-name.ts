@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { planExactFacts } from "./declarations/exact-items.ts";
 import { Draft } from "./design-draft.ts";
 import { planDesignFacts } from "./facts/design-facts.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
@@ -33,7 +34,7 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   if (node === undefined || read === null) return { name: text.trim(), drawn: draft.changes(), warnings };
   const warn = (added: ParseWarning): void => void warnings.push(added);
   warnings.push(...read.warnings);
-  const { typeText, ...plain } = read.component;
+  const { typeText, id: _id, hasExactId: _hasExactId, ...plain } = read.component;
   // Text in parentheses that isn't a component type is part of the name, as in "Orders (EU)".
   const isType = typeText !== undefined && typeInParentheses(plain.name, typeText.text) !== null;
   const name = typeText !== undefined && !isType ? `${plain.name} (${typeText.text})`.trim() : plain.name;
@@ -55,6 +56,7 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   ).finish();
   planRates(draft.nodes.get(id) ?? node, component, draft, warn);
   planConnections({ nodes: [component], arrows: [], notes: [], warnings: [] }, [id], new Set(), draft, warn);
+  planExactFacts([component], [id], draft, warn);
   planVolumes(draft, warn);
   planSlos([component], [id], draft, warn);
   return { name, drawn: draft.changes(), warnings };

@@ -4,6 +4,7 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isOnCanvas } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
@@ -46,19 +47,7 @@ export function planNode(
   const resolved = resolveName(component, warn);
   if (resolved.name.length > limits.labelLength)
     warn({ at: component.at, text: `The name is shortened to ${limits.labelLength} characters.` });
-  const byId = draft.nodes.get(component.id ?? "");
-  const match =
-    component.isForcedNew || resolved.name === ""
-      ? null
-      : (byId ??
-        nameIndex.find({
-          names: [component.alias ?? component.name, resolved.name],
-          parentGroup: draft.nodes.get(parentId ?? "") ?? null,
-          matchesBaseName: !component.isQuoted && component.typeText === undefined,
-          fits: ({ id, kind }) =>
-            (!component.isGroup || kindDirectory.isContainer(kind)) &&
-            (component.imported === undefined || !nameIndex.mentionedIds.has(id)),
-        }));
+  const match = findNode(component, resolved.name, parentId, draft, nameIndex);
   // A group can't move into one of its own descendants.
   const found = match === null || isWithin(draft, parentId, match.id) ? null : match;
   const node =
@@ -79,6 +68,30 @@ export function planNode(
   return { id: node.id, preset: dedicatedTier(node.kind, String(machine), preset) ?? preset };
 }
 
+function findNode(
+  component: ParsedNode,
+  name: string,
+  parentId: string | null,
+  { nodes }: Draft,
+  nameIndex: NodeNameIndex,
+): DesignNode | null {
+  const byId = nodes.get(component.id ?? "");
+  const fits = ({ id, kind }: DesignNode): boolean =>
+    (!component.isGroup || kindDirectory.isContainer(kind)) &&
+    (component.imported === undefined || !nameIndex.mentionedIds.has(id));
+  if (component.hasExactId) return byId && fits(byId) ? byId : null;
+  if (component.isForcedNew || name === "") return null;
+  return (
+    byId ??
+    nameIndex.find({
+      names: [component.alias ?? component.name, name],
+      parentGroup: nodes.get(parentId ?? "") ?? null,
+      matchesBaseName: !component.isQuoted && component.typeText === undefined,
+      fits,
+    })
+  );
+}
+
 /** Returns true if `id` is `other` or one of its descendants. */
 function isWithin({ nodes }: Draft, id: string | null, other: string): boolean {
   for (let ancestor = id ?? undefined; ancestor !== undefined; ancestor = nodes.get(ancestor)?.parent)
@@ -95,7 +108,7 @@ function resolveName(component: ParsedNode, warn: (warn: ParseWarning) => void):
   const type = typeInParentheses(name, typeText.text);
   if (type !== null) {
     const { presetTitle: title } = type;
-    if (name === "")
+    if (name === "" && !component.hasExactId)
       return { name: normalizeSpelling(title ? productName(title) : typeText.text), ...type, isExplicit: true };
     const kind = catalog.get(type.kind);
     const product = kind && (title ? productOfPreset(title, kind) : productsInName(typeText.text, kind)[0]);
@@ -149,8 +162,9 @@ function newNode(
 ): DesignNode {
   const { kind, name: plain } = resolveNewNode(component, resolved);
   const name = component.isForcedNew ? nameIndex.uniqueName(plain) : plain;
+  const { id = "", hasExactId } = component;
   return {
-    id: draft.newId(name, kind),
+    id: hasExactId && !isOnCanvas(draft.design, id) ? id : draft.newId(name, kind),
     kind,
     name,
     ...(parentId === null ? {} : { parent: parentId }),

@@ -8,6 +8,7 @@ import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-no
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { reusesPath } from "./connect-hops.ts";
+import { planExactFacts } from "./declarations/exact-items.ts";
 import { planDeclarations } from "./declarations/plan-declarations.ts";
 import { formatNotice, formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
@@ -79,7 +80,10 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
   };
   for (const warning of typed.warnings) warn(warning);
-  const draft = new Draft(declared.design);
+  const draft = new Draft(
+    declared.design,
+    typed.nodes.flatMap(({ id, hasExactId }) => (hasExactId && id) || []),
+  );
   const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(typed, draft, warn) }, draft);
 
   const { ids, finish, truncatedAt: extraNodeAt } = planNodes(parsed, draft, nameIndex, warn, maxNodes);
@@ -87,8 +91,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   const blocks = new JourneyPlanner(parsed, ids, draft, warn);
   for (const [index, component] of parsed.nodes.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
-    if (node !== undefined)
-      planRates(node, { at: component.at, rates: blocks.uncoveredRates(node.id, component) }, draft, warn);
+    if (node !== undefined) planRates(node, component, draft, warn, blocks.journeys);
   }
 
   const arrows = parsed.arrows.filter(({ at, from, to }) => {
@@ -103,6 +106,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   warnAboutRates(parsed, ids, draft, warn);
   const error = declared.error ?? blocks.finish(hops);
   const journeys = parsed.addSequence?.(draft, ids, warn) ?? blocks.journeys;
+  planExactFacts(parsed.nodes, ids, draft, warn);
   routeChains(parsed, ids, draft);
   planVolumes(draft, warn);
 

@@ -1,6 +1,8 @@
 import type { Settings } from "#src/core/design/document.ts";
-import { hasKeys } from "#src/core/util/collections.ts";
+import { hasKeys, joinNonEmpty } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
+import { callFields, exactItem } from "./declarations/exact-items.ts";
+import { readFact } from "./declarations/record-facts.ts";
 import { sizeSuffixes } from "./facts/fact-phrases.ts";
 import { readCallPair } from "./facts/setting-pairs.ts";
 import { decimal, percent, toRatio } from "./facts/value-patterns.ts";
@@ -33,6 +35,8 @@ const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
     condition: (operation ?? outcome ?? "").toLowerCase(),
   })),
   suffix(String.raw`as\s(read|write)`, ([operation = ""]) => ({ operation: operation.toLowerCase() })),
+  // In "use as fallback", the words are a label.
+  { pattern: /(?:^|(?<=,))\s*as fallback$/i, read: () => ({ condition: "fallback" }) },
   suffix("async", () => ({ mode: "asynchronous" })),
   suffix("synchronous", () => ({ mode: "synchronous" })),
   suffix(String.raw`as\sreplication`, () => ({ mode: "replication" })),
@@ -134,6 +138,18 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
   const { text } = cursor;
   skipBlanks(cursor);
   const from = cursor.offset;
+  const field = takeField(cursor, null);
+  if (field !== null) {
+    const flow = takeMoreOptions(cursor, field, listEnd) ?? field;
+    const options = text.slice(from, cursor.offset).trimEnd();
+    return {
+      at: { from, to: from + options.length },
+      text: options,
+      end: { flow },
+      amounts: null,
+      unapplied: undefined,
+    };
+  }
   const inQuotes = takeQuoted(cursor);
   const start = cursor.offset;
   const flowStart = skipLabel(cursor, listEnd) ?? start;
@@ -145,7 +161,8 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
   const { amounts, rest } = readAmounts(unquoted, true);
   const isAmounts = inQuotes === null && rest === 0;
   // In "users: 1k/s, 99.9%", the text after the comma is another amount.
-  const flow = isAmounts && typed === null ? split.flow : takeMoreOptions(cursor, split.flow, listEnd);
+  const hasMoreAmounts = isAmounts && typed === null && (amounts.rates || amounts.readFraction === undefined);
+  const flow = hasMoreAmounts ? split.flow : takeMoreOptions(cursor, split.flow, listEnd);
   const label = inQuotes === null ? decodeLineBreaks(split.label.replace(escaped, "$1$2")).trim() : inQuotes + words;
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   return {
@@ -196,6 +213,25 @@ function skipLabel(cursor: Cursor, listEnd: string | undefined): number | null {
   return colon;
 }
 
+/** Consumes a value that has no phrase, such as a trait or a count per journey, and adds it to `flow`. */
+function takeField(cursor: Cursor, flow: CallOptions | null): CallOptions | null {
+  const [match = ""] = cursor.matchSticky(exactItem) ?? [];
+  const isField = /: ["{[]|^\s*(?:call order|cache ID|parallel group|settings\.\w+): | trait\b/i.test(match);
+  const fact = isField ? readFact(match.trim(), callFields) : null;
+  const { fields = [] } = flow ?? {};
+  if (fact === null || fields.length > callFields.length) return null;
+  cursor.offset += match.length;
+  return { settings: {}, text: "", ...flow, fields: [...fields, fact] };
+}
+
+function takeOptions(cursor: Cursor, flow: CallOptions | null, listEnd: string | undefined): CallOptions | null {
+  const { offset } = cursor;
+  skipLabel(cursor, listEnd);
+  const more = cursor.text.slice(offset, cursor.offset).trim();
+  const longer = more === "" ? null : parseCallOptions(joinNonEmpty([flow?.text, more], ", "));
+  return longer && { ...flow, ...longer };
+}
+
 /**
  * Call options continue after a comma, as in "on write, async". Each option can be set only once, which bounds the
  * loop.
@@ -205,9 +241,7 @@ function takeMoreOptions(cursor: Cursor, first: CallOptions | null, listEnd: str
   while (cursor.text.charAt(cursor.offset) === ",") {
     const { offset } = cursor;
     cursor.offset += 1;
-    skipLabel(cursor, listEnd);
-    const more = cursor.text.slice(offset + 1, cursor.offset).trim();
-    const longer = more === "" ? null : parseCallOptions(flow === null ? more : `${flow.text}, ${more}`);
+    const longer = takeField(cursor, flow) ?? takeOptions(cursor, flow, listEnd);
     if (longer === null) {
       cursor.offset = offset;
       break;

@@ -44,8 +44,11 @@ export function writeJourneyHeader(design: Design, journey: Journey): string {
   const thinkTime = thinkTimeMs === undefined ? "" : ` think time ${formatMs(thinkTimeMs)}`;
   const load =
     users === undefined ? formatRate(design, journeyRatePerSecond(design, journey), 17) : `${users} users${thinkTime}`;
-  const title = /^\p{L}[\p{L}\d ]*$/u.test(name) ? name : quoteText(name);
-  return [`journey ${title}: ${operation}s ${load}`, ...writeSlos(journey)].join(" ");
+  return [`journey ${writeJourneyName(name)}: ${operation}s ${load}`, ...writeSlos(journey)].join(" ");
+}
+
+export function writeJourneyName(name: string): string {
+  return /^\p{L}[\p{L}\d ]*(?<! )$/u.test(name) ? name : quoteText(name);
 }
 
 export function writeSlos({
@@ -92,10 +95,5 @@ export function formatRate(design: Design, perSecond: number, precision: number)
   const [shortest] = exact.sort(ascending(lengthOf));
   if (shortest && peakFactorOf(design) > 1 && readAmounts(shortest).amounts.rates?.[0]?.isMean)
     return `${shortest} peak`;
-  return (
-    shortest ??
-    `${round(perSecond)
-      .toFixed(20)
-      .replace(/\.?0+$/, "")}/s`
-  );
+  return shortest ?? `${formatDecimal(round(perSecond))}/s`;
 }

@@ -176,7 +176,7 @@ export function writeJson(value: JsonValue): string {
   return spaced.replace(/[\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16)}`);
 }
 
-function writeValue(value: JsonValue, unit: string): readonly string[] {
+export function writeValue(value: JsonValue, unit: string): readonly string[] {
   const json = writeJson(value);
   if (typeof value === "string" && /^[\p{L}\d@](?:[\p{L}\d]|[ ._/-][\p{L}\d])*$/u.test(value)) return [value, json];
   if (typeof value !== "number" || /^(?:|count|factor)$/.test(unit)) return [json];

@@ -157,13 +157,14 @@ export function interpretFacts(
     [{ ...base, ...settings }, settings, base].find((each) => each && kind.check(each).length === 0) ?? {};
   const typed: (TypedSettings & Pick<Fact, "text" | "isPair">)[] = [];
   // Pairs come first, because one such as "billing: machines" decides what the other facts mean.
-  for (const fact of facts.filter(({ isPair }) => isPair)) {
+  for (const fact of facts.filter(({ isPair, isField }) => isPair && !isField)) {
     const at = fact.at ?? amounts.at;
     const read = readPair(fact, kind.form, `The ${kind.title} type`, at);
     if (read.ok) typed.push({ ...fact, at, values: read.value });
     else warn(read.problem);
   }
   Object.assign(settings, ...typed.map(({ values }) => values));
+  const pairs = typed.splice(0);
   // A machine or a hosting makes a type that's managed by default run on machines.
   for (const { key, value, isPair } of facts)
     if (!isPair && ["machine", "hosting"].includes(key) && kind.check({ [key]: value }).length === 0)
@@ -183,7 +184,7 @@ export function interpretFacts(
   };
   const phrases = facts.filter((fact) => !fact.isPair && !hasKeys(callFactsOf({ facts: [fact] }, kind.id)));
   for (const { key, value, text, at = amounts.at } of phrases.toSorted(
-    ascending(({ key }) => Number(key in modifiers)),
+    ascending(({ key }) => (key === "multiZone" ? -1 : Number(key in modifiers))),
   )) {
     const deployment = key in modifiers ? kind.deployment(valid()) : null;
     const values = (deployment && modifiers[key]?.(value, deployment)) ??
@@ -197,7 +198,8 @@ export function interpretFacts(
   if (amazon !== null)
     typed.unshift({ text: "", at: amounts.at, values: { ...amazon, ...userSettings(node) }, isPair: true });
   const all = { ...amazon, ...valid() };
-  return typed.filter(({ text, at, values, isPair }) => {
+  // A pair overrides what a phrase such as "multi-AZ" implies.
+  return [...typed, ...pairs].filter(({ text, at, values, isPair }) => {
     const reason = isPair
       ? null
       : Object.keys(values)

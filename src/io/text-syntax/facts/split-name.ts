@@ -7,7 +7,9 @@ import { decodeLineBreaks } from "../quoted-text.ts";
 import { mergeAmounts, readAmounts } from "../read-amounts.ts";
 import { wordEnds } from "../read-suffixes.ts";
 import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
+import { designFields } from "./design-facts.ts";
 import { isRuntime } from "./fact-phrases.ts";
+import { findField } from "./setting-pairs.ts";
 
 type TypeText = NonNullable<ParsedNode["typeText"]>;
 
@@ -65,7 +67,7 @@ function readTrailingAmounts(text: string, followsName: boolean, offset: number,
   const name = text.slice(0, last.rest);
   for (const end of /\d|-az\b/i.test(name) ? wordEnds(name) : []) {
     const [head, tail] = [name.slice(0, end), name.slice(end, end + 200)];
-    if (tail.includes(")")) break;
+    if (name.includes(")", end)) break;
     const { amounts, rest } = readAmounts(head, followsName, subject);
     const unknown = findUnknownAmount(tail, offset + end);
     const followsFacts = amounts.facts !== undefined || /\d.*\)$/.test(head);
@@ -78,8 +80,9 @@ function readTrailingAmounts(text: string, followsName: boolean, offset: number,
 }
 
 /** Matches an item of a list. Its commas are in quotes, in JSON, or in a number. */
-const listItem = /(?=\S)(?:"[^"]{0,400}"|\{[^{}]{0,4000}\}|(?<=\d),(?=\d)|[^,;])+/g;
+const listItem = /(?=\S)(?:"[^"]{0,400}"|\{[^{}]{0,4000}\}|\[[^[\]]{0,400}\]|(?<=\d),(?=\d)|[^,;])+/g;
 const pair = /^(\p{L}[\p{L}\d ._/'-]{0,60}?|\d-\p{L}[\p{L} ]{0,40})\s?(?::\s|:(?=\d)|=)\s*(\S.*)$/su;
+const fieldItem = /^(?:product name|monthly cost|ranges\.\w+): |^[a-z ]{1,40} trait(?:: \w+)?$| range: \[/i;
 
 const isPreset = (text: string): boolean => findPresets(catalog.values(), text).length > 0;
 
@@ -123,6 +126,9 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
 /** Returns null unless the whole item consists of amounts, or is "key: value". */
 function readItem(item: string, subject: string): Amounts | null {
   const [, key, value = ""] = pair.exec(item) ?? [];
+  if (fieldItem.test(item)) return { facts: [{ text: item, key: key ?? item, value, isPair: true, isField: true }] };
+  if (key && /^design$/i.test(subject) && findField(designFields, key))
+    return { facts: [{ text: item, key, value, isPair: true }] };
   // "workers: 8" means "8 workers".
   for (const text of key === undefined ? [item] : [item, /^(?:true|yes)$/i.test(value) ? key : `${value} ${key}`]) {
     const { amounts, rest } = readAmounts(text.replace(/\s+/g, " "), true, subject);

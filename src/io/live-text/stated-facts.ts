@@ -1,0 +1,131 @@
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { type Guessable, isExplicitlyDisplayOnly, isGuessed, singleRateRule } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { joinsPrevious, type RouteEntry } from "#src/core/design/route.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { getOrCreate, groupBy, mapValues, sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { type Facts, guessKeyOf, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
+import { decodeLineBreaks } from "../text-syntax/quoted-text.ts";
+
+export type StatedTable = "nodes" | "edges" | "journeys" | "design";
+
+interface StatedFacts extends Record<StatedTable, ReadonlyMap<string, Facts>> {
+  /** The name that each journey has when the text is read. Journeys that would share a name are missing. */
+  readonly journeyNames: ReadonlyMap<string, string>;
+}
+
+const cache = new WeakMap<Design, StatedFacts>();
+
+/**
+ * Returns the facts that a design's text shows, by record ID. Two designs have the same text if these are equal. A
+ * journey that's only a rate belongs to its component, as "rate", "rate.read", or "rate.write", with its SLOs.
+ */
+export function statedFacts(design: Design): StatedFacts {
+  return getOrCreate(cache, design, () => {
+    const nodes = mapValues(design.nodes, (node) => pickFacts(node, /\.|^(?:kind|product|monthlyCost)$/));
+    // The syntax has no connection from a component to itself.
+    const writable = new Map([...design.edges].filter(([, { source, target }]) => source !== target));
+    const journeys = mapValues(design.journeys, (journey) => journeyFacts(journey, writable));
+    const names = mapValues(journeys, (facts) => String(facts.get("name")));
+    for (const [source, own] of groupBy([...design.journeys.values()].filter(isPlainRate), ({ source }) => source)) {
+      const rates = rateFacts(own, roleAt(design, source));
+      if (rates === null) continue;
+      for (const fact of rates) nodes.get(source)?.set(...fact);
+      for (const { id, operation = "read", guessed } of own) {
+        const isTotal = rates.has("rate") && guessed?.["operation"] === singleRateRule;
+        names.set(id, `${nodeName(design, source)}: ${isTotal ? "read" : operation}s`);
+        journeys.delete(id);
+      }
+    }
+    const namesakes = [...groupBy(names, ([, name]) => normalizeForSearch(name)).values()];
+    const journeyNames = new Map(namesakes.filter(({ length }) => length === 1).flat());
+    const edges = mapValues(writable, (edge) => edgeFacts(design, edge, journeyNames));
+    return { nodes, edges, journeys, journeyNames, design: new Map([["", pickFacts(design, /\.(?!own$)/)]]) };
+  });
+}
+
+export function roleAt({ nodes }: Design, id: string): ReturnType<typeof roleOf> {
+  return roleOf(nodes.get(id)?.kind ?? "");
+}
+
+/** Leaves out guesses, and fields that are empty. */
+function pickFacts<Item extends object>(record: Item & Guessable, paths: RegExp): Facts {
+  return new Map(
+    [...toFacts(record)].filter(([path, value]) => {
+      const isEmpty = !path.includes(".") && (value === undefined || value === "" || sameJson(value, []));
+      return paths.test(path) && !isEmpty && !isGuessed(record, guessKeyOf(path));
+    }),
+  );
+}
+
+function edgeFacts(design: Design, edge: DesignEdge, journeyNames: StatedFacts["journeyNames"]): Facts {
+  const name = decodeLineBreaks(edge.name ?? "").trim();
+  // On a display-only connection, options are read as its label.
+  const facts = pickFacts(
+    { ...edge, name },
+    isExplicitlyDisplayOnly(edge) ? /^name|^drawnOnly/ : /\.|^name|^drawnOnly/,
+  );
+  if (name !== "" && edge.literalName) facts.set("literalName", true);
+  if (!edge.drawnOnly && roleAt(design, edge.target) === "source") facts.delete("drawnOnly");
+  const nameable = mapReferences(facts, (table, id) =>
+    (table === "nodes" ? design.nodes : journeyNames).has(id) ? id : undefined,
+  );
+  return new Map([...facts].filter(([path, value]) => sameJson(nameable.get(path), value)));
+}
+
+/** A block needs its rate and operation, even if they're guesses. */
+function journeyFacts({ id, name, route = [], arrivals, ...journey }: Journey, edges?: Design["edges"]): Facts {
+  const shown = {
+    operation: "read",
+    ...journey,
+    name: name || id,
+    guessed: {},
+    arrivals: arrivals?.pattern === "trace" ? undefined : arrivals,
+    route: route
+      .map(({ caller, calls }) =>
+        normalizeCalls(
+          caller,
+          calls.filter(({ edge }) => edges?.has(edge)),
+        ),
+      )
+      .sort((first, second) => (first.caller < second.caller ? -1 : 1)),
+  };
+  return pickFacts(shown, /^(?!guessed|numbered|imported|measurements)/);
+}
+
+/** Numbers a caller's parallel groups from 1, and removes the groups that have one call. */
+function normalizeCalls(caller: string, calls: RouteEntry["calls"]): RouteEntry {
+  let group = 0;
+  return {
+    caller,
+    calls: calls.map(({ parallel: _, label, ...fields }, index) => {
+      const call = { ...fields, ...(label && { label: decodeLineBreaks(label) }) };
+      if (joinsPrevious(calls, index)) return { ...call, parallel: group };
+      return joinsPrevious(calls, index + 1) ? { ...call, parallel: ++group } : call;
+    }),
+  };
+}
+
+function isPlainRate(journey: Journey): boolean {
+  return (
+    journey.ratePerSecond !== undefined &&
+    /^(?:Reads|Writes|)$|: (?:read|write)s$/.test(journey.name ?? "") &&
+    [...journeyFacts(journey).keys()].every((path) => /^(?:name|source|operation|ratePerSecond)$|Target/.test(path))
+  );
+}
+
+/** Returns null if values after a component's name can't describe these journeys. */
+function rateFacts(journeys: readonly Journey[], role: ReturnType<typeof roleOf>): Facts | null {
+  const [slos = {}, otherSlos = slos] = journeys.map((journey) => Object.fromEntries(pickFacts(journey, /Target/)));
+  const rates = Object.fromEntries(journeys.map((each) => [`rate.${each.operation ?? "read"}`, each.ratePerSecond]));
+  const readsAsSla = role === "external" && "availabilityTarget" in slos;
+  if (Object.keys(rates).length < journeys.length || !sameJson(slos, otherSlos) || readsAsSla) return null;
+  // A guessed rate is one part of a split total, so it needs the other part.
+  const isPair = journeys.length === 2;
+  const isTotal = journeys.every((each) => isGuessed(each, "operation") && isGuessed(each, "ratePerSecond") === isPair);
+  const total = sumBy(journeys, ({ ratePerSecond = 0 }) => ratePerSecond);
+  return toFacts({ ...(isTotal ? { rate: roundToDigits(total, 12) } : rates), ...slos });
+}

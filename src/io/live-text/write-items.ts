@@ -1,0 +1,81 @@
+import type { JsonValue } from "#src/core/design/document.ts";
+import { mapValues } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { type Facts, writeFact, writeJson, writeValue } from "../text-syntax/declarations/record-facts.ts";
+import type { PairField } from "../text-syntax/facts/setting-pairs.ts";
+
+/** The phrases that read better than the export's, by key, or by key and value. "#" stands for the value. */
+const phrases: Readonly<Record<string, string>> = {
+  machine: "#",
+  hosting: "on #",
+  zones: "# zones",
+  shards: "# shards",
+  partitions: "# partitions",
+  standbys: "# standbys",
+  storedBytes: "# of data",
+  diskBytes: "# disk",
+  capacityPerSecond: "# each",
+  latencyMs: "# latency",
+  ttlMs: "TTL #",
+  promisedAvailability: "# SLA",
+  discount: "# discount",
+  retries: "# retries",
+  requestBytes: "# requests",
+  responseBytes: "# responses",
+  payloadBytes: "# payloads",
+  "hosting self-hosted": "#",
+  "retries 1": "1 retry",
+  "mode asynchronous": "async",
+  "mode synchronous": "#",
+  "mode replication": "as #",
+  "condition always": "#",
+  "condition fallback": "as #",
+  "transaction true": "in a transaction",
+  "idempotent true": "idempotent",
+  "optional true": "optional",
+  "endsLoop true": "ends loop",
+};
+
+/** Escapes the characters that would end a list of values, if they're in a JSON string. */
+export function escapeStrings(item: string): string {
+  return item.replace(/"(?:[^"\\]|\\.)*"/g, (text) =>
+    text.replace(/\\["\\]|[()[\]{}⏎]/g, (char) => `\\u${char.slice(-1).charCodeAt(0).toString(16).padStart(4, "0")}`),
+  );
+}
+
+/** Lists the ways to write a fact, from the most readable to the least ambiguous. */
+function spellingsOf(path: string, value: JsonValue, fields: readonly PairField[]): string[] {
+  const key = path.replace(/^(?:settings|requirements|prices)\./, "");
+  const [text = ""] = writeValue(value, fields.find(({ name }) => name === path)?.unit ?? "");
+  const phrase = typeof value === "object" ? undefined : (phrases[`${key} ${value}`] ?? phrases[key]);
+  const titled = writeFact(path, value, fields);
+  return [
+    phrase?.replace("#", () => text).replace(/^(1 \w+)s$/, "$1") ?? titled.replace(/(: \d+)000000$/, "$1M"),
+    titled,
+    value === true ? `${titled}: true` : titled.replace(": ", "="),
+    `${key}: ${text}`,
+    `${key === path ? "" : "settings."}${key}: ${writeJson(value)}`,
+  ].map(escapeStrings);
+}
+
+/**
+ * Returns the most readable text for each fact, by path. A phrase's meaning depends on the component and on the other
+ * phrases, so the parser checks them together.
+ */
+export function writeItems(
+  facts: Facts,
+  fields: readonly PairField[],
+  readBack: (items: readonly string[]) => Facts,
+): Map<string, string> {
+  const spellings = new Map([...facts].map(([path, value]) => [path, spellingsOf(path, value, fields)]));
+  const hasSideEffect = ([, each]: [string, string[]]): boolean => readBack(each.slice(0, 1)).size > 1;
+  while (true) {
+    const items = mapValues(spellings, ([first = ""]) => first);
+    const read = facts.size === 0 ? facts : readBack([...items.values()]);
+    const open = [...spellings].filter(([, { length }]) => length > 1);
+    const wrong = open.filter(([path]) => !sameJson(read.get(path), facts.get(path)));
+    const rejected = wrong.length === 0 && read.size > facts.size ? open.filter(hasSideEffect) : wrong;
+    if (rejected.length === 0) return items;
+    for (const [, remaining] of rejected) remaining.shift();
+  }
+}
