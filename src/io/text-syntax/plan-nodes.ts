@@ -149,6 +149,7 @@ function withGroupReferences(nodes: readonly ParsedNode[], { before }: Draft): r
   // A component can have the same name as a group, as in "api { api }".
   const isDistinct = (node: ParsedNode): boolean =>
     node.isForcedNew ||
+    node.hasExactId ||
     node.imported !== undefined ||
     (!node.isGroup && (node.parentIndex ?? node.typeText ?? node.rates ?? node.instances) !== undefined);
   for (const node of [...nodes.filter(isDistinct), ...before.nodes.values()]) groups.delete(keyOf(node));
