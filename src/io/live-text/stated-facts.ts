@@ -123,7 +123,7 @@ function rateFacts(journeys: readonly Journey[], role: ReturnType<typeof roleOf>
   const rates = Object.fromEntries(journeys.map((each) => [`rate.${each.operation ?? "read"}`, each.ratePerSecond]));
   const readsAsSla = role === "external" && "availabilityTarget" in slos;
   if (Object.keys(rates).length < journeys.length || !sameJson(slos, otherSlos) || readsAsSla) return null;
-  // A guessed rate is one part of a split total, so it needs the other part.
+  // A guessed rate comes from splitting a total, so both journeys must be here.
   const isPair = journeys.length === 2;
   const isTotal = journeys.every((each) => isGuessed(each, "operation") && isGuessed(each, "ratePerSecond") === isPair);
   const total = sumBy(journeys, ({ ratePerSecond = 0 }) => ratePerSecond);

@@ -167,27 +167,28 @@ function twinsOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
 export function writeCall(design: Design, id: string, paths?: readonly string[]): { arrow: string; label: string } {
   const edge = design.edges.get(id) as DesignEdge;
   const { edges } = statedFacts(design);
-  const stated = new Map(edges.get(id));
+  const explicit = new Map(edges.get(id));
   // A type that comes from the connections is still unknown when the arrow is read.
   const [from = "", to = ""] = [edge.source, edge.target]
     .map((end) => design.nodes.get(end))
     .map((node) => (node?.guessed?.["kind"] === "position" ? "" : node?.kind));
   const [arrow = "->", arrowPath = ""] =
-    arrowFacts.find(([text, path, value]) => stated.get(path) === value && (text !== "=>" || canReplicate(from, to))) ??
-    [];
-  stated.delete(arrowPath);
-  const facts = paths ? only(toFacts(edge), paths) : stated;
+    arrowFacts.find(
+      ([text, path, value]) => explicit.get(path) === value && (text !== "=>" || canReplicate(from, to)),
+    ) ?? [];
+  explicit.delete(arrowPath);
+  const facts = paths ? only(toFacts(edge), paths) : explicit;
   const settings = new Map([...facts].filter(([path]) => path.includes(".")));
   const options = [
     ...writeOptions(design, settings, roleAt(design, edge.source) === "server"),
     facts.get("drawnOnly") === false && "not a reply",
   ];
   if (paths) return { arrow, label: joinNonEmpty(options, ", ") };
-  const name = String(stated.get("name") ?? "");
+  const name = String(explicit.get("name") ?? "");
   const twins = twinsOf(design, edge);
   const labels = unique(twins.flatMap((twin) => edges.get(twin.id)?.get("name") ?? []));
   const number = labels.length < twins.length && twins[0] !== edge && `via connection ${twins.indexOf(edge) + 1}`;
-  const label = stated.has("literalName") ? quoteText(name) : escapeLabel(name);
+  const label = explicit.has("literalName") ? quoteText(name) : escapeLabel(name);
   return { arrow, label: joinNonEmpty([label, ...options, number], ", ") };
 }
 

@@ -6,7 +6,7 @@ import { readText } from "#src/io/live-text/read-text.ts";
 import { type StatedTable, statedFacts } from "#src/io/live-text/stated-facts.ts";
 import { writeCall, writeDesignFacts, writeJourney, writeName, writeNodeFacts } from "#src/io/live-text/write-lines.ts";
 
-/** Writes every stated fact and every type once, without the repairs that could hide a mistake in the writer. */
+/** Writes every explicit fact and every type once, without the repairs that could hide a mistake in the writer. */
 export function writeAllLines(design: Design): string {
   const pathsOf = (table: StatedTable, id: string) => [...(statedFacts(design)[table].get(id)?.keys() ?? [])];
   const nameOf = (id: string): string => writeName(design, id);
