@@ -8,9 +8,12 @@ import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
 import { withLayout } from "#src/io/with-layout.ts";
 
+/** A text file opens between two panes, where the canvas is about square. */
+const areaBesidePanes = { viewport: { width: 700, height: 700 } };
+
 export class InvalidFileError extends Error {
   constructor(line = 1, message = "The text is incomplete.") {
-    super(`Line ${line}: ${message} Fix the file to continue.`);
+    super(`Line ${line}: ${message}`);
   }
 }
 
@@ -29,7 +32,7 @@ export async function readContent(base: Design, { isText, text }: WatchedFile): 
 const lineNumberAt = (text: string, offset = 0): number => text.slice(0, offset).split("\n").length;
 
 async function readTextFile(base: Design, text: string): Promise<Design> {
-  const { design, view } = await textEngine.editText(base, text, {}, true);
+  const { design, view } = await textEngine.editText(base, text, areaBesidePanes, true);
   if (design.text?.lines?.join("\n") === text || (await printContent(design, true)) === text) return design;
   // The design lacks some of the lines, so saving it would delete them.
   const problem = view.problems.find(({ isNote }) => !isNote);

@@ -34,13 +34,18 @@ export function FileNotices({ fileId }: { readonly fileId: string }): ReactEleme
   return (
     <>
       {status?.problem && (
-        <Banner tone="near" title={status.label} actions={stopButton} isInline>
-          {status.problem} Until then, your edits are saved only in this browser.
+        <Banner tone="near" title={status.label} actions={stopButton}>
+          {status.problem} For now, edits stay in this browser.
         </Banner>
       )}
       {copy && (
-        <Banner tone="near" title="The file changed before your edits were saved" onDismiss={() => setCopy(null)}>
-          This is now the file's version. Yours is a separate design, <a href={`#/design/${copy.id}`}>{copy.name}</a>.
+        <Banner
+          tone="near"
+          title="Conflict"
+          actions={<a href={`#/design/${copy.id}`}>Open your version</a>}
+          onDismiss={() => setCopy(null)}
+        >
+          The file changed too, so your version is now "{copy.name}" in All designs.
         </Banner>
       )}
     </>

@@ -7,7 +7,7 @@ import { findActiveLink } from "./file-links.ts";
 import { disconnectedMessage } from "./request-file.ts";
 import { type SyncOptions, syncFile } from "./sync-file.ts";
 
-const pollIntervalMs = 400;
+const pollIntervalMs = 250;
 
 /** Syncs a design with its file until the signal aborts. Only the tab that can edit the design does so. */
 export function followFile(session: Session, options: SyncOptions): void {

@@ -50,8 +50,8 @@ async function linkDesign(token: string): Promise<string> {
     return link.designId;
   }
   const read = await readContent(emptyDesign(), file);
-  const design =
-    file.isText && read.name === defaultDesignName ? { ...read, name: titleFromFileName(file.name) } : read;
+  const isUnnamed = read.name === defaultDesignName && !file.text.includes(defaultDesignName) && file.isText;
+  const design = isUnnamed ? { ...read, name: titleFromFileName(file.name) } : read;
   const printed = checksum(await printContent(design, file.isText));
   const designId = await addDesign(design);
   updateLink(file.id, { ...fields, designId, token, printed });
