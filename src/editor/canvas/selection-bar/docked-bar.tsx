@@ -1,21 +1,36 @@
-import { type ReactNode, useRef } from "react";
+import { type ComponentProps, type ReactNode, Suspense, useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
+import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
-import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/components/node-metric-value.tsx";
+import type { NodeMetricValue } from "#src/editor/shared/components/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Toolbar } from "#src/editor/widgets/toolbar.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { placeConnectedNode } from "../placement/place-node.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
 import styles from "./selection-bar.module.css";
+
+const MetricValue = lazyComponent<ComponentProps<typeof NodeMetricValue>>(
+  async () => (await import("#src/editor/shared/components/node-metric-value.tsx")).NodeMetricValue,
+  () => "–",
+);
+
+/** The metrics in a component's summary, each with its label. */
+const nodeSummaryMetrics: readonly (readonly [MetricNameOf<"node">, string])[] = [
+  ["utilization", "Utilization"],
+  ["arrivalsPerSecond", "Arrivals"],
+  ["residenceMs.p99", "Local p99"],
+  ["monthlyCost", "Monthly cost"],
+];
 
 /** Maximum number of suggestions. More don't fit on the narrowest tablet. */
 const maxSuggestions = 2;
@@ -78,7 +93,9 @@ function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
           <div key={label}>
             <dt>{label}</dt>
             <dd>
-              <NodeMetricValue metric={metric} row={nodeMetrics} node={node} />
+              <Suspense fallback="–">
+                <MetricValue metric={metric} row={nodeMetrics} node={node} />
+              </Suspense>
             </dd>
           </div>
         ))}

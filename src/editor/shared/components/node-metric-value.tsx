@@ -10,14 +10,6 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { MetricLink } from "../metric-entry.tsx";
 import styles from "./node-metric-value.module.css";
 
-/** The metrics in a component's summary, each with its label. */
-export const nodeSummaryMetrics: readonly (readonly [MetricNameOf<"node">, string])[] = [
-  ["utilization", "Utilization"],
-  ["arrivalsPerSecond", "Arrivals"],
-  ["residenceMs.p99", "Local p99"],
-  ["monthlyCost", "Monthly cost"],
-];
-
 interface NodeMetricValueProps {
   readonly metric: MetricNameOf<"node">;
   readonly row: NodeReport | undefined;
