@@ -6,7 +6,7 @@ import { identifyFile } from "./files/identify-file.ts";
 import { withWording } from "./with-wording.ts";
 
 const add = (design: Design, text: string): Design => withWording(design, applyQuickAdd(text, design).design, text);
-const first = "journey Buy: 5/s { app -> api }";
+const first = "journey Buy: 5/s { app -> api x4 }";
 const typed = add(emptyDesign(), first);
 
 test("appends the lines that add components or connections", () => {
@@ -14,7 +14,8 @@ test("appends the lines that add components or connections", () => {
 });
 
 test.each([
-  ["an edit", "api x8"],
+  ["an edit", "api 40 ms"],
+  ["a line that replaces a value", "api x8 -> redis"],
   ["an arrow from the selection", "-> redis"],
   ["a block for an existing journey", "journey Buy { app -> api -> pg }"],
   ["Mermaid", "flowchart LR\na --> b"],

@@ -1,7 +1,9 @@
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { detect as isMermaid } from "./formats/mermaid/detect.ts";
 import { journeysNamed } from "./text-syntax/parse-journey-header.ts";
 import { parseTextSyntax } from "./text-syntax/parse-text-syntax.ts";
@@ -23,9 +25,18 @@ export function withWording(before: Design, after: Design, typed: string): Desig
   const isTyped = before.nodes.size === 0 || before.text !== undefined;
   const addsItems = after.nodes.size > before.nodes.size || after.edges.size > before.edges.size;
   const fits = lines.length <= limits.textLines && lines.every(({ length }) => length <= limits.textFieldLength);
-  return isTyped && addsItems && fits && isAppendable(before, typed)
+  return isTyped && addsItems && fits && !replacesValue(before, after) && isAppendable(before, typed)
     ? { ...after, text: { ...before.text, lines } }
     : after;
+}
+
+/** A line such as "api x8 -> redis" would contradict an earlier "api x4". */
+function replacesValue(before: Design, after: Design): boolean {
+  return [...before.nodes.values()].some((node) =>
+    Object.entries(userSettings(node)).some(
+      ([key, value]) => !sameJson(value, after.nodes.get(node.id)?.settings?.[key]),
+    ),
+  );
 }
 
 /** Returns a command that applies a text's records and stores its wording, as one edit. */
