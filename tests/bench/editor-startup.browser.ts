@@ -15,6 +15,17 @@ test("opening a new design", ({ browser }) =>
     };
   }));
 
+/** The size of the first load before the editor had a text pane. Load new code on demand to stay below it. */
+const maxDownloadBytes = 1_221_556;
+
+test("the download size of the home page and the editor", async ({ browser }) => {
+  const context = await browser.newContext({ storageState: { cookies: [], origins: [] } });
+  const { bytes } = await openNewDesign(context);
+  await context.close();
+  console.log(`\nFirst load: ${bytes} bytes (limit: ${maxDownloadBytes})`);
+  expect(bytes).toBeLessThanOrEqual(maxDownloadBytes);
+});
+
 async function openNewDesign(context: BrowserContext) {
   const page = await context.newPage();
   const urls = new Set<string>();
