@@ -6,7 +6,7 @@ import { needsLayout } from "#src/core/design/queries.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
-import { refitRequestsSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
+import { refitRequestsSlice, typedNodesSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -83,6 +83,10 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
       }),
       ui.subscribe(refitRequestsSlice, () => scheduleRefit()),
       ui.subscribe(typingEndsSlice, () => isFitted(tools) && scheduleRefit()),
+      ui.subscribe(typedNodesSlice, (ids) => {
+        const added = boundsOfItems(tools, ids);
+        if (added !== null) revealAddition(tools, added);
+      }),
       // Selecting a journey shows the journey bar.
       ui.subscribe(selectedJourneySlice, (id, previous) => id !== null && previous === null && scheduleRefit()),
     ];

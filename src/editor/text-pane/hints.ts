@@ -40,11 +40,11 @@ class HintWidget extends WidgetType {
     const { text, reason } = this.hint;
     const element = document.createElement("span");
     return Object.assign(element, {
-      className: "hint",
+      className: text.startsWith(" ") ? "hint spaced" : "hint",
       role: "button",
       ariaLabel: `Guess: ${text.replace(/^[\s:,]+/, "")}`,
       title: reason,
-      textContent: text,
+      textContent: text.trimStart(),
       onmousedown: (event: Event) => event.preventDefault(),
       onclick: () => acceptHint(view, { ...this.hint, offset: view.posAtDOM(element) }),
     });

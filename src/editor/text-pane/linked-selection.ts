@@ -1,9 +1,10 @@
 import type { Extension } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
-import { idsOf } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import type { TextView } from "#src/io/live-text/text-view.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import { isAt, textViewField } from "./text-view-field.ts";
 
@@ -15,14 +16,16 @@ export function markRanges(className: string, items: readonly { readonly at: Tex
 
 /** Selects the cursor's item on the canvas, and marks the occurrences of the canvas's selection. */
 export function linkedSelection(session: Session): Extension {
-  function occurrences({ state }: EditorView) {
+  function occurrences({ state }: EditorView): TextView["items"] {
     const { selectedNodes, selectedEdges } = session.store.getState();
     return state.field(textViewField).items.filter(({ id }) => selectedNodes.has(id) || selectedEdges.has(id));
   }
 
   function followCursor({ state, transactions }: ViewUpdate): void {
     if (!transactions.some((transaction) => transaction.isUserEvent("select"))) return;
-    const ids = idsOf(state.field(textViewField).items.filter(isAt(state.selection.main.head)));
+    const items = state.field(textViewField).items.filter(isAt(state.selection.main.head));
+    // Selecting a hidden item would expand its group, which is an edit.
+    const ids = items.map(({ id }) => displayedGroups(session).shownAs.get(id) ?? id);
     // The session ignores the IDs that belong to the other table.
     session.select(ids, ids);
     if (ids.length > 0) uiStore(session).set(revealedSlice, ids);

@@ -15,6 +15,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { isTextFocusedSlice, textRequestSlice } from "#src/editor/ui-store/text-pane-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { blockEditing } from "./block-editing.ts";
 import { completion } from "./completion.ts";
 import { describeOffset } from "./describe-offset.ts";
@@ -103,10 +104,15 @@ export function mountEditor(host: HTMLElement, session: Session, engine: TextEng
   // Code that moves or restores focus sees only the host.
   host.focus = () => view.focus();
   const unsubscribe = ui.subscribe(textRequestSlice, handleRequest);
+  const stopSaving = listen(window, "pagehide", () => {
+    leave();
+    session.saveBeforeUnload();
+  });
   void handleRequest();
   return () => {
     isOpen = false;
     unsubscribe();
+    stopSaving();
     leave();
     view.destroy();
     void sync.close();

@@ -41,7 +41,7 @@ function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactEleme
       </span>
       {problem?.quickFix && !state.readOnly && (
         <button type="button" onClick={() => applyQuickFix(view)}>
-          {problem.quickFix.label}
+          {problem.quickFix.label.replace(/^(.+)\?$/, "Use $1")}
         </button>
       )}
       {state.field(textViewField).hints.length > 0 && (

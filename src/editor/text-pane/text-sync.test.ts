@@ -102,6 +102,18 @@ describe("an invalid line", () => {
     expect(reopened.design().nodes.size).toBe(4);
   });
 
+  it("is reverted without the previous step, if typing ended where it started", async () => {
+    const pane = await openText(emptyDesign());
+    await pane.type("api -> db\n");
+    for (const prefix of ["-> d", "-> "]) {
+      pane.select(prefix, prefix === "-> " ? "d" : "b");
+      pane.insert("");
+      await pane.sync.flush();
+    }
+    await pane.sync.undo();
+    expect(pane.text()).toBe("api -> db\n");
+  });
+
   it("is reverted by undo", async () => {
     const pane = await openWithInvalidLine();
     await pane.sync.undo();

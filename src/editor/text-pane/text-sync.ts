@@ -1,12 +1,14 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
+import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import { definedFields, idsOf } from "#src/core/util/collections.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { exitFocus } from "#src/editor/shared/active-focus.ts";
-import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { typedNodesSlice } from "#src/editor/shared/refit-diagram.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { TextView } from "#src/io/live-text/text-view.ts";
@@ -37,12 +39,13 @@ interface Batch {
 interface Run {
   readonly id: number;
   readonly base: Design;
-  readonly area: PlacementArea | undefined;
+  readonly area: PlacementArea;
   /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
   revert: ChangeSet;
 }
 
-const debounceMs = 150;
+/** Longer than the gap between most keystrokes, because each update renders the canvas and starts an analysis. */
+const debounceMs = 300;
 const draftKey = "text pane";
 let runCount = 0;
 
@@ -60,7 +63,6 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
   /** An offset in the line that's being typed. */
   let typingAt: number | null = null;
   let typingRunId = 0;
-  let appliedRunId = 0;
   let isApplying = false;
   let isUndoing = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -70,7 +72,8 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const before = design;
     design = getState().design;
     if (isApplying) {
-      if (change.nodes?.records.some((record) => record.before === undefined)) refitDiagram(session);
+      const placed = change.nodes?.records.filter((node) => !sameJson(node.before?.position, node.after?.position));
+      if (placed) uiStore(session).set(typedNodesSlice, idsOf(placed));
       return;
     }
     const base = run && source === "remote" ? rebase(run.base, before, change) : null;
@@ -141,7 +144,8 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     if (run?.id === id) return run;
     // Pasting a line that was just cut restores its components with their IDs, positions, and styles.
     const base = run?.revert.empty && isCut(run.base, design) ? run.base : getState().design;
-    const area = uiStore(session).get(placementAreaSlice)?.();
+    // The canvas is only narrow while the pane is open, so its shape mustn't decide the layout.
+    const area = definedFields({ center: uiStore(session).get(placementAreaSlice)?.().center });
     return { id, base, area, revert: ChangeSet.empty(settled.length) };
   }
 
@@ -163,7 +167,6 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     isApplying = false;
     if (rejection === null) stored = wording;
     else session.notify("problem", rejection);
-    if (shown !== design) appliedRunId = current.id;
     shown = design;
     run = { ...current, revert: textChanges(view.text, typed) };
     batches.shift();
@@ -199,19 +202,21 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     if (last?.runId === typingRunId && !last.isSent) last.changes = last.changes.compose(changes);
     else batches.push({ runId: typingRunId, changes });
     typingAt = endOf(changes);
-    saveDraft();
     if (addedLines === 0 || transaction.isUserEvent("input.type")) schedule();
     else void endRun();
   }
 
   function endRun(): Promise<void> {
     typingAt = null;
+    // The page or the design might close before the engine responds.
+    if (batches.length > 0) saveDraft();
     return flush();
   }
 
   /** An invalid line isn't in the undo history, so if it's all that the last run typed, undo only reverts that line. */
   function undo(): void {
-    if (appliedRunId === typingRunId || settled.toString() === stored) session.undo();
+    const hasStep = run === null ? getState().canUndo : !isEmpty(diffDesigns(run.base, design));
+    if (hasStep || settled.toString() === stored) session.undo();
     else [shown, run, isUndoing] = [null, null, true];
   }
 
