@@ -67,16 +67,16 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
 
   await button(page, "Guess: 90% reads").click();
   await page.keyboard.type("99");
-  const stated = ticketing.replace("4k/s", "4k/s 99% reads").replace("(redis)", "(Redis)");
-  await expectText(page, stated);
+  const accepted = ticketing.replace("4k/s", "4k/s 99% reads").replace("(redis)", "(Redis)");
+  await expectText(page, accepted);
   await expect(page.getByRole("complementary", { name: "Analysis" })).toContainText("3,960");
 
   await renameOnCanvas(page, "Booking", "Checkout");
-  const renamed = stated.replaceAll("booking", "Checkout");
+  const renamed = accepted.replaceAll("booking", "Checkout");
   await expectText(page, renamed);
   await expect(editor(page).locator(".selected")).toHaveCount(6);
   await editor(page).press("Control+z");
-  await expectText(page, stated);
+  await expectText(page, accepted);
   await expect(componentNode(page, "Booking")).toBeVisible();
   await page.keyboard.press("Control+Shift+Z");
   await expectText(page, renamed);
