@@ -31,6 +31,7 @@ test("lines pasted into quick add open in the text pane, where Tab completes and
     /^mailer.*->orders db.*, kaf\b/,
     /^api->DynamoDB/,
   ]);
+  await expect(pane(page).locator("[style*='--muted']")).toHaveText(["->", "->", "->", "->"]);
   await expect(componentNode(page, "DynamoDB")).toBeAttached();
 });
 

@@ -39,7 +39,7 @@ function acceptSelectedOrFirst(view: EditorView): boolean {
 
 /** The list opens with nothing selected, so Enter starts a new line until an arrow key moves into the list. */
 export function completion(getDesign: () => Design): Extension {
-  function source({ state, pos }: CompletionContext): CompletionResult | null {
+  function source({ state, pos }: CompletionContext): CompletionResult {
     const choices = completeAt(state.doc.toString(), pos, getDesign(), true);
     const options = choices.map(({ title, hint, insertText, selected }) => ({
       label: title,
@@ -52,7 +52,7 @@ export function completion(getDesign: () => Design): Extension {
         }),
     }));
     // `update` keeps the list current on each keystroke, so that Tab never accepts an outdated option.
-    return choices[0] ? { ...choices[0].at, options, filter: false, update: (...args) => source(args[3]) } : null;
+    return { from: pos, ...choices[0]?.at, options, filter: false, update: (...args) => source(args[3]) };
   }
   return [
     autocompletion({ override: [source], selectOnOpen: false, icons: false, interactionDelay: 0 }),
