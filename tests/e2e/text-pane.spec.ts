@@ -171,6 +171,8 @@ test("one user types while another edits the canvas", { tag: "@prove" }, async (
   const renamed = shop.replace("users", "Buyers");
   for (const page of [ada, ben]) {
     await expectText(page, renamed + line);
+    // Only visible cards are in the DOM, and an edit by another user leaves the view alone.
+    if (page === ben) await ben.keyboard.press("Shift+1");
     await expect(cards(page)).toHaveCount(6);
   }
   await ada.keyboard.press("Control+z");
