@@ -88,7 +88,7 @@ describe("typing one character at a time equals pasting, and opening the file", 
     journeys: [...journeys.values()],
     requirements,
   });
-  it.each(sampleOf(sketches, 9))("$id", async ({ text, open }) => {
+  it.each(sampleOf(sketches, 10))("$id", async ({ text, open }) => {
     const [typed, pasted] = [await openText(emptyDesign()), await openText(emptyDesign())];
     await typed.type(text);
     pasted.insert(text);

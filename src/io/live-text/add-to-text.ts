@@ -3,7 +3,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { groupBy, joinNonEmpty, maxOf, minOf } from "#src/core/util/collections.ts";
 import type { TextRange } from "../text-syntax/parsed-text.ts";
 import { type Comparison, findMismatches, onlyIn } from "./compare-text.ts";
-import { statedFacts } from "./stated-facts.ts";
+import { explicitFacts } from "./explicit-facts.ts";
 import { contains, gap, indentAt, insert, lineAt, type Patch } from "./text-patches.ts";
 import type { Reading } from "./text-view.ts";
 import { writeCall, writeJourney, writeNodeFacts } from "./write-lines.ts";
@@ -32,7 +32,8 @@ function addLines(reading: Reading, lines: readonly string[], atEnd = false): re
 export function addNodes(comparison: Comparison): readonly Patch[] {
   const { text, design, wanted, nameOf, mentionsOf } = comparison;
   const connected = new Set([...wanted.edges.values()].flatMap(({ source, target }) => [source, target]));
-  const pathsOf = (id: string) => (design.nodes.has(id) ? [] : [...(statedFacts(wanted).nodes.get(id)?.keys() ?? [])]);
+  const pathsOf = (id: string) =>
+    design.nodes.has(id) ? [] : [...(explicitFacts(wanted).nodes.get(id)?.keys() ?? [])];
   const isMissing = ({ id, parent }: DesignNode): boolean =>
     parent === undefined
       ? pathsOf(id).length > 0 || !(design.nodes.has(id) || connected.has(id))
@@ -68,7 +69,7 @@ export function addEdges(comparison: Comparison): readonly Patch[] {
     if (linksOf(id).length > 0 || (design.edges.has(id) && !mismatches.has(id))) return [];
     const { arrow, label } = writeCall(wanted, id);
     const line = joinNonEmpty([`${nameOf(source)} ${arrow} ${nameOf(target)}`, label], ": ");
-    if (written.has(line)) return [];
+    if (written.has(line) || source === target) return [];
     const siblings = bySource.get(source) ?? [];
     const firstLinks = siblings.map((each) => linksOf(each.id)[0]);
     const [previous, next] = [firstLinks.slice(0, siblings.indexOf(edge)).findLast(Boolean), firstLinks.find(Boolean)];
@@ -82,6 +83,8 @@ export function addEdges(comparison: Comparison): readonly Patch[] {
 
 export function addJourneys(comparison: Comparison): readonly Patch[] {
   const { design, wanted, nameOf } = comparison;
-  const lines = onlyIn(wanted, design, "journeys").flatMap((id) => ["", ...writeJourney(wanted, id, nameOf)]);
+  const lines = onlyIn(wanted, design, "journeys")
+    .filter((id) => !design.journeys.has(id))
+    .flatMap((id) => ["", ...writeJourney(wanted, id, nameOf)]);
   return addLines(comparison, lines, true);
 }

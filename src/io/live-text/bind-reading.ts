@@ -7,7 +7,8 @@ import type { NodeMention, Reading } from "./text-view.ts";
 
 type IdLookup = (id: string) => string;
 
-export const nameKeyOf = ({ name = "" }: { readonly name?: string }): string => normalizeForSearch(name);
+export const nameKeyOf = ({ id = "", name = id }: { readonly id?: string; readonly name?: string }): string =>
+  normalizeForSearch(name);
 
 /** Maps the ID that a design's stored text gives a component to its ID in the design. */
 export function storedIdOf({ text }: Design): IdLookup {

@@ -1,12 +1,13 @@
 import type { Design, JsonValue } from "#src/core/design/document.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { type StatedTable, statedFacts } from "./stated-facts.ts";
+import { type FactTable, explicitFacts } from "./explicit-facts.ts";
 import { sliceOf } from "./text-patches.ts";
 import type { Link, NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";
 
-export const statedTables: readonly StatedTable[] = ["nodes", "edges", "journeys", "design"];
+export const factTables: readonly FactTable[] = ["nodes", "edges", "journeys", "design"];
 
 /** A fact that the text states wrongly, or leaves out. */
 export interface Mismatch {
@@ -16,9 +17,13 @@ export interface Mismatch {
 }
 
 /** Lists the differing facts of each record that both designs have. */
-export function findMismatches(written: Design, wanted: Design, table: StatedTable): Map<string, readonly Mismatch[]> {
-  const entries = [...statedFacts(wanted)[table]].map(([id, facts]) => {
-    const own = statedFacts(written)[table].get(id) ?? facts;
+export function findMismatches(written: Design, wanted: Design, table: FactTable): Map<string, readonly Mismatch[]> {
+  const entries = [...explicitFacts(wanted)[table]].map(([id, facts]) => {
+    const own = new Map(explicitFacts(written)[table].get(id) ?? facts);
+    // Beside a route, a total that isn't split reads as the rate of one operation.
+    const single = ["rate.read", "rate.write"].find((path) => own.has(path) && own.get(path) === facts.get("rate"));
+    if (single && journeysFrom(written, id).some(({ route }) => route))
+      own.set("rate", Number(own.get(single))).delete(single);
     const mismatches = unique([...facts.keys(), ...own.keys(), "kind"])
       .map((path) => ({ path, written: own.get(path), wanted: facts.get(path) }))
       .filter((fact) => {
@@ -33,15 +38,15 @@ export function findMismatches(written: Design, wanted: Design, table: StatedTab
 }
 
 /** Lists the IDs of the records that the first design has and the second lacks. */
-export function onlyIn(first: Design, second: Design, table: StatedTable): readonly string[] {
-  return [...statedFacts(first)[table].keys()].filter((id) => !statedFacts(second)[table].has(id));
+export function onlyIn(first: Design, second: Design, table: FactTable): readonly string[] {
+  return [...explicitFacts(first)[table].keys()].filter((id) => !explicitFacts(second)[table].has(id));
 }
 
 /** Lists the IDs of the records that differ in anything that the text shows, other than names and order. */
 export function findDifferences(written: Design, wanted: Design): readonly string[] {
   const moved = [...wanted.nodes].flatMap(([id, { parent }]) => (written.nodes.get(id)?.parent === parent ? [] : id));
   return moved.concat(
-    statedTables.flatMap((table) => [
+    factTables.flatMap((table) => [
       ...findMismatches(written, wanted, table).keys(),
       ...onlyIn(written, wanted, table),
       ...onlyIn(wanted, written, table),
@@ -57,8 +62,6 @@ export interface Comparison extends Reading {
   /** Names a component as the user spells it. */
   readonly nameOf: (node: string) => string;
 }
-
-export const hasIdSuffix = (name: string): boolean => /"@[^"]+$/.test(name);
 
 export function compareText(reading: Reading, wanted: Design): Comparison {
   const mentions = groupBy(reading.mentions, ({ node }) => node);

@@ -7,7 +7,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "../text-syntax/write-amounts.ts";
-import { roleAt } from "./stated-facts.ts";
+import { roleAt } from "./explicit-facts.ts";
 import { lineAt } from "./text-patches.ts";
 import type { Link, NodeMention, Reading, TextHint } from "./text-view.ts";
 import { writeCall } from "./write-lines.ts";

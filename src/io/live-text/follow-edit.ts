@@ -1,9 +1,10 @@
 import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
-import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { bindReading, nameKeyOf } from "./bind-reading.ts";
-import { findMismatches, onlyIn, statedTables } from "./compare-text.ts";
+import { findMismatches, onlyIn, factTables } from "./compare-text.ts";
 import { readAlone } from "./read-text.ts";
+import { explicitFacts } from "./explicit-facts.ts";
 import { applyPatches, lineAt, type Patch, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 
@@ -72,8 +73,26 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
     const text = newNames.get(node);
     return text === undefined ? [] : [{ ...at, text }];
   });
-  if (renamesOthers && patches.length > 0) return readEdit(before, applyPatches(typed, patches), base, false);
+  if (renamesOthers) {
+    const renamed = readEdit(before, applyPatches(typed, patches), base, false);
+    return readEdit(before, withRenamedReferences(before, renamed), base, false);
+  }
   return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true);
+}
+
+/** Call options can name a journey, as in `{"Browse": 2}`, or a cache, as in "on miss of redis". */
+function withRenamedReferences(before: Reading, { text, design }: Reading): string {
+  const [old, next] = [explicitFacts(before.design).journeyNames, explicitFacts(design).journeyNames];
+  const journeys = new Map([...old].map(([id, name]) => [name, next.get(id)]));
+  const nodes = keyBy([...before.design.nodes.values()], nameKeyOf);
+  return text
+    .replace(/"([^"\n]+)"(?=: [\d.]+[,}])/g, (whole, name) =>
+      journeys.get(name) ? JSON.stringify(journeys.get(name)) : whole,
+    )
+    .replace(/(?<= on (?:miss|hit) of )[^,:;#}\n]+/g, (name) => {
+      const node = design.nodes.get(nodes.get(nameKeyOf({ name }))?.id ?? "");
+      return node?.name && nameKeyOf(node) !== nameKeyOf({ name }) ? node.name : name;
+    });
 }
 
 /** If an edit loses something, returns the earlier text of each line that it gave a new problem, by line index. */
@@ -81,7 +100,7 @@ export function findHeldLines(before: Reading, after: Reading): ReadonlyMap<numb
   const [old, next] = [before.design, after.design];
   const isLossy =
     [...old.nodes].some(([id, { name }]) => next.nodes.get(id)?.name !== name) ||
-    statedTables.some(
+    factTables.some(
       (table) =>
         onlyIn(old, next, table).length > 0 ||
         [...findMismatches(next, old, table).values()]

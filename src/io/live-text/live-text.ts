@@ -6,6 +6,7 @@ import { recordName } from "#src/core/design/names.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { titleIn } from "../with-wording.ts";
 import { findHints } from "./find-hints.ts";
 import { findHeldLines, readEdit } from "./follow-edit.ts";
 import { mergeReading } from "./merge-reading.ts";
@@ -56,19 +57,14 @@ export function editText(base: Design, typed: string, area: PlacementArea = {}, 
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
 
   const stored = after.text.split("\n");
-  const isNamedByText = base.name === defaultDesignName || base.name === titleOf(before);
+  const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);
   const design: Design = {
     ...omit(merged.value, "text"),
-    name: (isNamedByText && titleOf(after)) || base.name,
+    name: (isNamedByText && titleIn(after.text)) || base.name,
     ...(after.text !== "" && { text: { lines: stored, ...definedFields({ ids: nonEmpty(after.ids ?? []) }) } }),
   };
   const shown = stored.map((line, index) => (held.has(index) ? lines[index] : line)).join("\n");
   return { design, view: toView(held.size === 0 ? after : readText(shown, design), design) };
-}
-
-/** A comment on the first line is the title, unless it's a chain that was commented out. */
-function titleOf({ text, parsed }: Reading): string | undefined {
-  return (parsed.declarations?.name ?? /^#+ ([^>\n]+)(?:\n|$)/.exec(text)?.[1])?.trim().slice(0, limits.labelLength);
 }
 
 function toView(reading: Reading, design: Design): TextView {

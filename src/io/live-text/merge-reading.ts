@@ -71,8 +71,10 @@ function mergeJourney(current: Journey | undefined, before: Journey | undefined,
   if (current === undefined || before === undefined) return after;
   const { operation: _operation, guessed: _guessed, ...merged } = mergeChangedFields(current, before, after);
   const { operation, ratePerSecond, guessed } = after;
+  // Inference recognizes the two halves of a rate by their names.
+  const { name } = isGuessed(after, "operation") ? after : merged;
   const isInferred = current.guessed !== undefined || isGuessed(after, "operation");
-  return { ...merged, ...definedFields({ operation, ratePerSecond, guessed: isInferred ? guessed : undefined }) };
+  return { ...merged, ...definedFields({ name, operation, ratePerSecond, guessed: isInferred ? guessed : undefined }) };
 }
 
 /** A change of a stated fact always applies. A change of a guess applies only if the design made the same guess. */
@@ -83,8 +85,8 @@ function mergeRecord<Item extends Guessable>(current: Item | undefined, before: 
   const [own, old, next] = [entriesOf(current), entriesOf(before), entriesOf(after)];
   for (const path of unique([...old.keys(), ...next.keys()])) {
     const [from, to] = [old.get(path), next.get(path)];
-    const isStated = from?.rule === null || to?.rule === null;
-    if (sameJson(from, to) || !(isStated || sameJson(own.get(path), from))) continue;
+    const isExplicit = from?.rule === null || to?.rule === null;
+    if (sameJson(from, to) || !(isExplicit || sameJson(own.get(path), from))) continue;
     if (to && (current.guessed || to.rule === null || path === "kind")) own.set(path, to);
     else own.delete(path);
   }

@@ -3,6 +3,7 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { openText, routeEdit, withGuesses } from "../text-syntax/open-text.ts";
 import { journeysNamed } from "../text-syntax/parse-journey-header.ts";
 import { missingBrace, parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
@@ -14,13 +15,24 @@ import type { NodeMention, Reading } from "./text-view.ts";
 
 const maxSkippedLines = 10;
 
+/** Each update of a stored text repeats most steps of the last one. */
+const recentReadings = new Map<string, Reading>();
+const maxRecentLength = 300_000;
+
 /** Reads a text with the IDs of its design. */
 export function readText(text: string, design: Design): Reading {
   return bindReading(readAlone(text), design, storedIdOf(design));
 }
 
 /** Reads a text as a file would be read, except that notes are only comments, and a line with an error is skipped. */
-export function readAlone(text: string, errors: readonly ParseWarning[] = []): Reading {
+export function readAlone(text: string): Reading {
+  if (sumBy([...recentReadings.keys()], ({ length }) => length + 1000) > maxRecentLength) recentReadings.clear();
+  return getOrCreate(recentReadings, text, () => readWithout(text, []));
+}
+
+export const readStoredText = ({ text }: Design): Reading => readAlone(text?.lines?.join("\n") ?? "");
+
+function readWithout(text: string, errors: readonly ParseWarning[]): Reading {
   const source = errors.reduce((rest, { at }) => {
     const { from, to } = lineAt(rest, at.from);
     return rest.slice(0, from) + rest.slice(from, to).replace(/[^{}]/g, " ") + rest.slice(to);
@@ -32,7 +44,7 @@ export function readAlone(text: string, errors: readonly ParseWarning[] = []): R
   const plan = planText({ ...parsed, notes: [] }, { design: start, maxNodes: limits.nodes, isWholeDesign: true });
   const canSkip = parsed.declarations === undefined && errors.length < maxSkippedLines;
   if (plan.error && plan.error.code !== "too-large" && canSkip)
-    return readAlone(text, [...errors, ...plan.warnings.slice(0, 1)]);
+    return readWithout(text, [...errors, ...plan.warnings.slice(0, 1)]);
   const added = upsertRecords(start, { records: plan.drawn, kinds: kindDirectory });
   const design = added.ok ? withGuesses(plan.stored ?? start, added.value) : start;
   const mentions = parsed.nodes.flatMap((each, index) => {

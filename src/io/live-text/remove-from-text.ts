@@ -79,8 +79,9 @@ const removeMention = ({ span, labelAt = span, body }: NodeMention): Patch =>
   remove(body ? span : { from: span.from, to: labelAt.to });
 
 /** Removes the lone names that cuts leave behind, if another line has the component. */
-export function removeLeftovers(comparison: Comparison, typedLines: ReadonlySet<string>): readonly Patch[] {
-  const { text, mentions, mentionsOf, parsed } = comparison;
+export function removeLeftovers(comparison: Comparison): readonly Patch[] {
+  const { text, mentions, mentionsOf, parsed, blocks, wanted } = comparison;
+  const typedLines = new Set(wanted.text?.lines);
   const removed = new Set<NodeMention>();
   for (const [index, mention] of mentions.entries()) {
     const { at, node, parentIndex } = mention;
@@ -88,7 +89,10 @@ export function removeLeftovers(comparison: Comparison, typedLines: ReadonlySet<
     const isSource = parsed.journeys?.some(({ sourceIndex }) => sourceIndex === index);
     if (typedLines.has(line) || isSource || /[<>→(]/.test(line)) continue;
     const replaces = (other: NodeMention): boolean =>
-      other !== mention && !removed.has(other) && (parentIndex === undefined || other.parentIndex === parentIndex);
+      other !== mention &&
+      !blocks.some((block) => contains(block.at, other.at.to)) &&
+      !removed.has(other) &&
+      (parentIndex === undefined || other.parentIndex === parentIndex);
     const isBare = line.split(",").some((name) => name.trim() === sliceOf(text, at));
     if (isBare && mentionsOf(node).some(replaces)) removed.add(mention);
   }

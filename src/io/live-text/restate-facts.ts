@@ -1,7 +1,9 @@
-import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { writeJourneyHeader } from "../text-syntax/write-amounts.ts";
-import { type Comparison, findMismatches, type Mismatch } from "./compare-text.ts";
+import { type Comparison, findMismatches, type Mismatch, onlyIn } from "./compare-text.ts";
+import { readStoredText } from "./read-text.ts";
 import { commentsIn, cut } from "./remove-from-text.ts";
+import { explicitFacts } from "./explicit-facts.ts";
 import { contains, insert, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
 import type { NodeMention } from "./text-view.ts";
 import { writeCall, writeDesignFacts, writeJourney, writeNodeFacts } from "./write-lines.ts";
@@ -17,9 +19,11 @@ export function stripValues({ nameOf, wanted }: Comparison, mentions: readonly N
 }
 
 /** Adds facts to a component's mention. A fact in parentheses can override a product's preset. */
-export function restateNodes(comparison: Comparison): readonly Patch[] {
+export function restateNodes(comparison: Comparison, hasGuessedTypes = false): readonly Patch[] {
   const { text, design, wanted, mentionsOf, blocks } = comparison;
-  return [...findMismatches(design, wanted, "nodes")].flatMap(([id, mismatches]) => {
+  return [...findMismatches(design, wanted, "nodes")].flatMap(([id, all]) => {
+    const mismatches = all.filter((each) => hasGuessedTypes || isWritten(each) || each.wanted !== undefined);
+    if (mismatches.length === 0) return [];
     const mentions = mentionsOf(id);
     const own =
       mentions.findLast(hasValues) ?? mentions.find(({ at }) => !blocks.some((each) => contains(each.header, at.to)));
@@ -40,7 +44,13 @@ export function restateNodes(comparison: Comparison): readonly Patch[] {
 export function restateEdges(comparison: Comparison): readonly Patch[] {
   const { text, design, wanted, links, linksOf } = comparison;
   const shared = new Set<string>();
-  const patches = [...findMismatches(design, wanted, "edges")].flatMap(([id, mismatches]) =>
+  const wrong = findMismatches(design, wanted, "edges");
+  // A count for a journey that's gone has no effect, but leaves a warning.
+  const typedProblems = new Set(readStoredText(wanted).problems.map((problem) => problem.text));
+  for (const { at } of comparison.problems.filter((problem) => !problem.isNote && !typedProblems.has(problem.text)))
+    for (const { edge, arrow, to } of links)
+      if (to.labelAt && at.from === arrow.at.from && wanted.edges.has(edge)) getOrCreate(wrong, edge, () => []);
+  const patches = [...wrong].flatMap(([id, mismatches]) =>
     linksOf(id)
       .slice(0, 1)
       .flatMap(({ arrow, to, from }) => {
@@ -67,6 +77,18 @@ export function restateEdges(comparison: Comparison): readonly Patch[] {
       }),
   );
   return [...patches, ...cut(comparison, shared)];
+}
+
+/** A journey can be a rate after a name, or a block. Removes it if it's wrong in a form that no other step corrects. */
+export function removeWrongRates(comparison: Comparison): readonly Patch[] {
+  const { design, wanted, blocks, mentionsOf } = comparison;
+  const wrong = [...onlyIn(design, wanted, "journeys"), ...findMismatches(design, wanted, "journeys").keys()];
+  const nodes = findMismatches(design, wanted, "nodes");
+  return [...design.journeys.values()].flatMap(({ id, source }) => {
+    const block = blocks.find(({ journey }) => journey === id);
+    if (block === undefined) return wrong.includes(id) ? stripValues(comparison, mentionsOf(source)) : [];
+    return nodes.has(source) && !explicitFacts(design).journeys.has(id) ? remove(block.at) : [];
+  });
 }
 
 /** Rewrites a block's header if that's enough, and else the block, with its comments first. */

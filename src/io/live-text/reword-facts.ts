@@ -3,9 +3,9 @@ import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { TextRange } from "../text-syntax/parsed-text.ts";
-import { type Comparison, findMismatches, type Mismatch, statedTables } from "./compare-text.ts";
+import { type Comparison, findMismatches, type Mismatch, factTables } from "./compare-text.ts";
 import { readAlone } from "./read-text.ts";
-import { type StatedTable, statedFacts } from "./stated-facts.ts";
+import { type FactTable, explicitFacts } from "./explicit-facts.ts";
 import { applyPatches, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
 
 /** A part of the text that states facts about one record, and the text around it that lets it be read alone. */
@@ -15,13 +15,13 @@ interface Phrase extends TextRange {
 }
 
 const maxWordsInFact = 6;
-/** A scaled number that's longer than this reads better in another unit. */
+/** A scaled number that's longer than this, or below 1, reads better in another unit. */
 const maxDigits = 6;
 
 /** Corrects or removes wrong values within the user's own phrases, so "4 app servers" becomes "6 app servers". */
 export function rewordFacts(comparison: Comparison): readonly Patch[] {
   const { text, design, wanted, parsed, mentionsOf, linksOf, blocks } = comparison;
-  const phrases: Record<StatedTable, (id: string) => readonly Phrase[]> = {
+  const phrases: Record<FactTable, (id: string) => readonly Phrase[]> = {
     nodes: (id) => mentionsOf(id).map(({ span }) => span),
     edges: (id) =>
       linksOf(id).flatMap(({ arrow, to: { span, labelAt = span } }) =>
@@ -30,7 +30,7 @@ export function rewordFacts(comparison: Comparison): readonly Patch[] {
     journeys: (id) => blocks.flatMap(({ journey, header }) => (journey === id ? { ...header, after: " { a }" } : [])),
     design: () => (parsed.facts ?? []).flatMap(({ at }) => (at ? lineAt(text, at.from) : [])),
   };
-  return statedTables.flatMap((table) =>
+  return factTables.flatMap((table) =>
     [...findMismatches(design, wanted, table)].flatMap(([id, mismatches]) =>
       phrases[table](id).flatMap((phrase) => {
         const typed = sliceOf(text, phrase);
@@ -42,11 +42,12 @@ export function rewordFacts(comparison: Comparison): readonly Patch[] {
 }
 
 /** Tries small edits, and takes each one that the parser reads as fixing mismatches and changing nothing else. */
-function reword(typed: string, phrase: Phrase, table: StatedTable, mismatches: readonly Mismatch[]): string {
+function reword(typed: string, phrase: Phrase, table: FactTable, mismatches: readonly Mismatch[]): string {
   const read = (text: string): Map<string, JsonValue> => {
     const { design, problems } = readAlone([phrase.before, text, phrase.after].join(""));
-    const [facts = []] = statedFacts(design)[table].values();
-    return new Map([...facts, ["", [...design.nodes.keys(), problems.filter(({ isNote }) => !isNote).length]]]);
+    const [facts = []] = explicitFacts(design)[table].values();
+    const counts = [explicitFacts(design).journeys.size, problems.filter(({ isNote }) => !isNote).length];
+    return new Map([...facts, ["", [...design.nodes.keys(), ...counts]]]);
   };
   const own = read(typed);
   const wrong = mismatches.filter(({ path, wanted }) => own.has(path) && !sameJson(own.get(path), wanted));
@@ -73,7 +74,7 @@ function* candidatesFor(typed: string, wrong: readonly Mismatch[]): Generator<Pa
     // Scaling a number keeps its unit.
     for (const number of find(/\d+(?:\.\d+)?/g)) {
       const scaled = roundToDigits((Number(number.text) * Number(wanted)) / Number(written), 12);
-      if (Number.isFinite(scaled) && String(scaled).length <= maxDigits) yield { ...number, text: String(scaled) };
+      if (scaled >= 1 && String(scaled).length <= maxDigits) yield { ...number, text: String(scaled) };
     }
   }
   const words = find(/(?:[^\s,():]|,\d)+/g);

@@ -1,42 +1,63 @@
-import type { Design } from "#src/core/design/document.ts";
-import { lookUpAll } from "#src/core/util/collections.ts";
-import { writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
+import type { Annotation, Design } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { definedFields, indexById, keyBy, lookUpAll } from "#src/core/util/collections.ts";
+import { describeOmissions, writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import { addEdges, addJourneys, addNodes } from "./add-to-text.ts";
 import { bindReading, nameKeyOf, storedIdOf } from "./bind-reading.ts";
-import { type Comparison, compareText, findDifferences, hasIdSuffix } from "./compare-text.ts";
-import { hasOpenBrace, readAlone, readText } from "./read-text.ts";
+import { type Comparison, compareText, findDifferences } from "./compare-text.ts";
+import { hasOpenBrace, readStoredText, readText } from "./read-text.ts";
 import { commentsIn, removeExtras, removeLeftovers } from "./remove-from-text.ts";
-import { restateDesign, restateEdges, restateJourneys, restateNodes, stripValues } from "./restate-facts.ts";
+import {
+  removeWrongRates,
+  restateDesign,
+  restateEdges,
+  restateJourneys,
+  restateNodes,
+  stripValues,
+} from "./restate-facts.ts";
 import { rewordFacts } from "./reword-facts.ts";
 import { applyPatches, insert, type Patch, remove, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";
 
-const maxRounds = 6;
+const maxRounds = 8;
 
 /** Returns a design's stored text, with as few changes as possible to make it say what the design does. */
 export function updateText(design: Design): Reading {
-  const stored = readAlone(design.text?.lines?.join("\n") ?? "");
+  const stored = readStoredText(design);
   const idOf = storedIdOf(design);
   const bound = bindReading(stored, design, idOf, true);
-  if (stored.parsed.declarations !== undefined) {
-    const current = bindReading(stored, design, idOf);
-    return findDifferences(current.design, design).length === 0 ? current : readText(writeTextSyntax(design), design);
-  }
+  if (stored.parsed.declarations !== undefined) return updateExport(bindReading(stored, design, idOf), design);
+  const spellings = new Set(stored.mentions.map(({ node, at }) => `${node} ${sliceOf(stored.text, at)}`));
   const renames = stored.mentions.flatMap((mention, index) => {
     const [node] = lookUpAll(design.nodes, [bound.mentions[index]?.node ?? "", idOf(mention.node)]);
-    const isSame = node === undefined || (node.name ?? "") === stored.design.nodes.get(mention.node)?.name;
-    return isSame ? [] : rename(stored, mention, writeName(design, node.id));
+    const isSame = node === undefined || recordName(node) === stored.design.nodes.get(mention.node)?.name;
+    if (isSame) return [];
+    // The parser capitalizes names, so the text can have the right one although it reads differently.
+    const name = writeName(design, node.id);
+    return spellings.has(`${mention.node} ${name}`) && !mention.typeText ? [] : rename(stored, mention, name);
   });
-  const typedLines = new Set(design.text?.lines);
-  let best = repair(withPatches(compareText(bound, design), renames), typedLines);
+  let best = repair(withPatches(compareText(bound, design), renames));
   const countDifferences = (reading: Reading): number => findDifferences(reading.design, design).length;
   for (const fallback of fallbacks) {
     if (countDifferences(best) === 0 || stored.text === "") break;
-    const other = repair(withPatches(best, fallback(best)), typedLines);
+    const other = repair(withPatches(best, fallback(best)));
     if (countDifferences(other) < countDifferences(best)) best = other;
   }
-  return best;
+  return withPatches(best, removeLeftovers(best));
+}
+
+/** An export is written again, with its own title and notes. */
+function updateExport(reading: Reading, design: Design): Reading {
+  if (findDifferences(reading.design, design).length === 0) return reading;
+  const { declarations, notes } = reading.parsed;
+  const byName = keyBy([...design.nodes.values()], recordName);
+  const comments = [...(declarations?.notes ?? []), ...notes].map((note, index): Annotation => {
+    const pinnedTo = "owner" in note ? byName.get(String(note.owner))?.id : undefined;
+    return { id: String(index), type: "note", text: note.text, ...definedFields({ pinnedTo }) };
+  });
+  const annotations = indexById(comments.filter(({ text }) => text !== describeOmissions(design)));
+  return readText(writeTextSyntax({ ...design, name: declarations?.name ?? design.name, annotations }), design);
 }
 
 type Step = (comparison: Comparison) => readonly Patch[];
@@ -64,7 +85,8 @@ function withPatches(comparison: Comparison, patches: readonly Patch[]): Compari
 }
 
 /** Reads the text again after each step, so the parser decides what's still wrong, and a step can leave work for others. */
-function repair(start: Comparison, typedLines: ReadonlySet<string>): Comparison {
+function repair(start: Comparison): Comparison {
+  const seen = new Set<string>();
   const steps: readonly Step[] = [
     (comparison) => (hasOpenBrace(comparison) ? [insert(comparison.text.length, "\n}")] : []),
     addIds,
@@ -72,21 +94,24 @@ function repair(start: Comparison, typedLines: ReadonlySet<string>): Comparison 
     removeExtras,
     addNodes,
     addEdges,
-    (comparison) => removeLeftovers(comparison, typedLines),
-    addJourneys,
     rewordFacts,
+    removeWrongRates,
+    addJourneys,
     restateDesign,
     restateNodes,
     restateEdges,
     restateJourneys,
+    // A guessed type depends on everything else, so it's written only if nothing else changed.
+    (comparison) => (seen.has(comparison.text) ? restateNodes(comparison, true) : []),
   ];
-  const seen = new Set<string>();
-  let current = start;
+  let [previous, current] = [start, start];
   while (!seen.has(current.text) && seen.size < maxRounds) {
     seen.add(current.text);
+    previous = current;
     for (const step of steps) current = withPatches(current, step(current));
   }
-  return current;
+  // A fact that can't be written makes rounds alternate between removing and adding a record's values.
+  return previous.text.length > current.text.length ? previous : current;
 }
 
 function rename(
@@ -101,9 +126,9 @@ function rename(
   ];
 }
 
-/** Groups can tell components with one name apart, until a new line must refer to one of them. */
+/** Groups and rates can tell components with one name apart, until a new line must refer to one of them. */
 function addIds(comparison: Comparison): readonly Patch[] {
-  const { text, design, wanted, mentions } = comparison;
+  const { design, wanted, mentions } = comparison;
   const changed = findDifferences(design, wanted);
   const calls = lookUpAll(wanted.journeys, changed).flatMap(({ route = [] }) => route.flatMap((entry) => entry.calls));
   const edges = lookUpAll(wanted.edges, [...changed, ...calls.map(({ edge }) => edge)]);
@@ -111,7 +136,9 @@ function addIds(comparison: Comparison): readonly Patch[] {
   const names = new Set(lookUpAll(wanted.nodes, ids).map(nameKeyOf));
   return mentions.flatMap((mention) => {
     const node = wanted.nodes.get(mention.node);
-    const name = node && names.has(nameKeyOf(node)) ? writeName(wanted, node.id) : "";
-    return hasIdSuffix(name) && !hasIdSuffix(sliceOf(text, mention.at)) ? rename(comparison, mention, name) : [];
+    if (node === undefined || !(names.has(nameKeyOf(node)) || names.has(nameKeyOf(mention)))) return [];
+    const name = writeName(wanted, node.id);
+    const isNumbered = /^ \d+$/.test(nameKeyOf(node).replace(nameKeyOf(mention), ""));
+    return isNumbered || (/"@[^"]+$/.test(name) && mention.id === undefined) ? rename(comparison, mention, name) : [];
   });
 }

@@ -3,11 +3,11 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { findReadBackErrors, writeAllLines } from "#tests/support/io/written-lines.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { readText } from "./read-text.ts";
-import { type StatedTable, statedFacts } from "./stated-facts.ts";
+import { type FactTable, explicitFacts } from "./explicit-facts.ts";
 import { writeCall, writeNodeFacts } from "./write-lines.ts";
 
-const factsOf = (text: string, table: StatedTable, id: string) =>
-  Object.fromEntries(statedFacts(sketchFrom(text))[table].get(id) ?? []);
+const factsOf = (text: string, table: FactTable, id: string) =>
+  Object.fromEntries(explicitFacts(sketchFrom(text))[table].get(id) ?? []);
 
 test("writes each form as it was typed", () => {
   const text = `design (3 zones)

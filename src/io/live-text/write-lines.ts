@@ -27,7 +27,7 @@ import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
 import { encodeLineBreaks, quoteText } from "../text-syntax/quoted-text.ts";
 import { formatPercent, formatRate, writeJourneyName, writeSlos } from "../text-syntax/write-amounts.ts";
-import { roleAt, statedFacts } from "./stated-facts.ts";
+import { roleAt, explicitFacts } from "./explicit-facts.ts";
 import { escapeStrings, writeItems } from "./write-items.ts";
 
 interface DesignIndex {
@@ -84,7 +84,7 @@ export function writeNodeFacts(
 ): { bare: string[]; listed: string[] } {
   const node = design.nodes.get(id) as DesignNode;
   const [name, fields] = [writeName(design, id), fieldsOf("nodes", node.kind)];
-  const wanted = only([...(statedFacts(design).nodes.get(id) ?? []), ...toFacts(node)], paths);
+  const wanted = only([...(explicitFacts(design).nodes.get(id) ?? []), ...toFacts(node)], paths);
   const facts = [...toFacts({ settings: userSettings(node) }), ...wanted];
   const settings = writeItems(new Map(facts.filter(([path]) => path.startsWith("settings."))), fields, (items) => {
     const [parsed] = parseTextSyntax(`${name} (${items.join(", ")})`).nodes;
@@ -142,7 +142,7 @@ function readOptions(items: readonly string[]): Facts {
 /** @param allowsPercentage false if a percentage could be read as a routing weight */
 function writeOptions(design: Design, facts: Facts, allowsPercentage: boolean): readonly string[] {
   const named = mapReferences(facts, (table, id) => {
-    if (table === "journeys") return statedFacts(design).journeyNames.get(id);
+    if (table === "journeys") return explicitFacts(design).journeyNames.get(id);
     return writeName(design, id).endsWith(`"@${id}`) ? `@${id}` : nodeName(design, id);
   });
   const items = writeItems(named, callFields, readOptions);
@@ -166,7 +166,7 @@ function twinsOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
 /** Returns the parts of "a ARROW b: label". With `paths`, the label has only the options for those facts. */
 export function writeCall(design: Design, id: string, paths?: readonly string[]): { arrow: string; label: string } {
   const edge = design.edges.get(id) as DesignEdge;
-  const { edges } = statedFacts(design);
+  const { edges } = explicitFacts(design);
   const explicit = new Map(edges.get(id));
   // A type that comes from the connections is still unknown when the arrow is read.
   const [from = "", to = ""] = [edge.source, edge.target]
@@ -194,7 +194,7 @@ export function writeCall(design: Design, id: string, paths?: readonly string[])
 
 /** Returns the lines of a block that has "from", and so implies no calls. */
 export function writeJourney(design: Design, id: string, nameOf: (nodeId: string) => string): string[] {
-  const facts = new Map(statedFacts(design).journeys.get(id));
+  const facts = new Map(explicitFacts(design).journeys.get(id));
   const { name = "", source = "", route = [] }: Partial<Journey> = fromFacts(facts);
   facts.delete("source");
   const fields = fieldsOf("journeys");

@@ -10,20 +10,20 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { type Facts, guessKeyOf, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
 import { decodeLineBreaks } from "../text-syntax/quoted-text.ts";
 
-export type StatedTable = "nodes" | "edges" | "journeys" | "design";
+export type FactTable = "nodes" | "edges" | "journeys" | "design";
 
-interface StatedFacts extends Record<StatedTable, ReadonlyMap<string, Facts>> {
+interface ExplicitFacts extends Record<FactTable, ReadonlyMap<string, Facts>> {
   /** The name that each journey has when the text is read. Journeys that would share a name are missing. */
   readonly journeyNames: ReadonlyMap<string, string>;
 }
 
-const cache = new WeakMap<Design, StatedFacts>();
+const cache = new WeakMap<Design, ExplicitFacts>();
 
 /**
  * Returns the facts that a design's text shows, by record ID. Two designs have the same text if these are equal. A
  * journey that's only a rate belongs to its component, as "rate", "rate.read", or "rate.write", with its SLOs.
  */
-export function statedFacts(design: Design): StatedFacts {
+export function explicitFacts(design: Design): ExplicitFacts {
   return getOrCreate(cache, design, () => {
     const nodes = mapValues(design.nodes, (node) => pickFacts(node, /\.|^(?:kind|product|monthlyCost)$/));
     // The syntax has no connection from a component to itself.
@@ -61,7 +61,7 @@ function pickFacts<Item extends object>(record: Item & Guessable, paths: RegExp)
   );
 }
 
-function edgeFacts(design: Design, edge: DesignEdge, journeyNames: StatedFacts["journeyNames"]): Facts {
+function edgeFacts(design: Design, edge: DesignEdge, journeyNames: ExplicitFacts["journeyNames"]): Facts {
   const name = decodeLineBreaks(edge.name ?? "").trim();
   // On a display-only connection, options are read as its label.
   const facts = pickFacts(
