@@ -1,5 +1,5 @@
-import * as fs from "node:fs";
 import { once } from "node:events";
+import * as fs from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";

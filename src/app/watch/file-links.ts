@@ -1,5 +1,5 @@
-import type { WatchedFile } from "#src/io/files/watched-file.ts";
 import { jsonItem } from "#src/editor/storage/json-item.ts";
+import type { WatchedFile } from "#src/io/files/watched-file.ts";
 
 /** Links a stored design to a file. It's outside the design, so that exports and backups can't contain the token. */
 export interface FileLink extends Omit<WatchedFile, "text"> {

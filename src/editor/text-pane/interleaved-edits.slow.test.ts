@@ -31,7 +31,9 @@ function untouchedLines(before: Design, after: Design): string[] {
         nodes.get(id)?.parent,
       ])
         names.add(nodes.get(end ?? "")?.name?.toLowerCase());
-  const touched = mentions.filter(({ node }) => names.has(before.nodes.get(node)?.name?.toLowerCase()));
+  const touched = mentions.filter(
+    ({ node, name }) => names.has(name.toLowerCase()) || names.has(before.nodes.get(node)?.name?.toLowerCase()),
+  );
   const ranges = touched.flatMap(({ at, body }) => [
     lineAt(text, at.from),
     ...(body ? [body] : []),

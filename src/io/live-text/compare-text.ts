@@ -2,7 +2,7 @@ import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { type FactTable, explicitFacts } from "./explicit-facts.ts";
+import { explicitFacts, type FactTable } from "./explicit-facts.ts";
 import { sliceOf } from "./text-patches.ts";
 import type { Link, NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";

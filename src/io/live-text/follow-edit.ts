@@ -2,9 +2,9 @@ import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
 import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { bindReading, nameKeyOf } from "./bind-reading.ts";
-import { findMismatches, onlyIn, factTables } from "./compare-text.ts";
-import { readAlone } from "./read-text.ts";
+import { factTables, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
+import { readAlone } from "./read-text.ts";
 import { applyPatches, lineAt, type Patch, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 

@@ -43,14 +43,15 @@ export function editText(base: Design, typed: string, area: PlacementArea = {}, 
       `The text is too long. Shorten it, with at most ${formatCount(textFieldLength)} characters per line.`,
     );
   const before = readingOf(base);
-  if (typed === before.text) return { design: base, view: toView(before, base) };
+  const unchanged = (): TextEdit => ({ design: base, view: toView(readText(typed, base), base) });
   const whole = readEdit(before, typed, base, !isLiteral);
-  if (!whole.isReadable || hasOpenBrace(whole)) return { design: base, view: toView(readText(typed, base), base) };
+  if (!whole.isReadable || hasOpenBrace(whole)) return unchanged();
   const held = findHeldLines(before, whole.text === typed ? whole : readEdit(before, typed, base, false));
   const after =
     held.size === 0
       ? whole
       : readEdit(before, lines.map((line, index) => held.get(index) ?? line).join("\n"), base, !isLiteral);
+  if (after.text === before.text) return unchanged();
   const merged = mergeReading(base, { before: before.design, after: after.design, area });
   if (!merged.ok) return refuse(merged.problem.message);
   const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));

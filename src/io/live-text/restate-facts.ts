@@ -1,9 +1,9 @@
 import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
 import { writeJourneyHeader } from "../text-syntax/write-amounts.ts";
 import { type Comparison, findMismatches, type Mismatch, onlyIn } from "./compare-text.ts";
+import { explicitFacts } from "./explicit-facts.ts";
 import { readStoredText } from "./read-text.ts";
 import { commentsIn, cut } from "./remove-from-text.ts";
-import { explicitFacts } from "./explicit-facts.ts";
 import { contains, insert, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
 import type { NodeMention } from "./text-view.ts";
 import { writeCall, writeDesignFacts, writeJourney, writeNodeFacts } from "./write-lines.ts";

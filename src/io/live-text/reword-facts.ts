@@ -3,9 +3,9 @@ import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { TextRange } from "../text-syntax/parsed-text.ts";
-import { type Comparison, findMismatches, type Mismatch, factTables } from "./compare-text.ts";
+import { type Comparison, factTables, findMismatches, type Mismatch } from "./compare-text.ts";
+import { explicitFacts, type FactTable } from "./explicit-facts.ts";
 import { readAlone } from "./read-text.ts";
-import { type FactTable, explicitFacts } from "./explicit-facts.ts";
 import { applyPatches, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
 
 /** A part of the text that states facts about one record, and the text around it that lets it be read alone. */

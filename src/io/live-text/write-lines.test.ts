@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { findReadBackErrors, writeAllLines } from "#tests/support/io/written-lines.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { explicitFacts, type FactTable } from "./explicit-facts.ts";
 import { readText } from "./read-text.ts";
-import { type FactTable, explicitFacts } from "./explicit-facts.ts";
 import { writeCall, writeNodeFacts } from "./write-lines.ts";
 
 const factsOf = (text: string, table: FactTable, id: string) =>

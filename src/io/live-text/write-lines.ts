@@ -27,7 +27,7 @@ import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
 import { encodeLineBreaks, quoteText } from "../text-syntax/quoted-text.ts";
 import { formatPercent, formatRate, writeJourneyName, writeSlos } from "../text-syntax/write-amounts.ts";
-import { roleAt, explicitFacts } from "./explicit-facts.ts";
+import { explicitFacts, roleAt } from "./explicit-facts.ts";
 import { escapeStrings, writeItems } from "./write-items.ts";
 
 interface DesignIndex {

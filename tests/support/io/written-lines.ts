@@ -1,14 +1,14 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { findDifferences, findMismatches, statedTables } from "#src/io/live-text/compare-text.ts";
+import { factTables, findDifferences, findMismatches } from "#src/io/live-text/compare-text.ts";
+import { explicitFacts, type FactTable } from "#src/io/live-text/explicit-facts.ts";
 import { readText } from "#src/io/live-text/read-text.ts";
-import { type StatedTable, statedFacts } from "#src/io/live-text/stated-facts.ts";
 import { writeCall, writeDesignFacts, writeJourney, writeName, writeNodeFacts } from "#src/io/live-text/write-lines.ts";
 
 /** Writes every explicit fact and every type once, without the repairs that could hide a mistake in the writer. */
 export function writeAllLines(design: Design): string {
-  const pathsOf = (table: StatedTable, id: string) => [...(statedFacts(design)[table].get(id)?.keys() ?? [])];
+  const pathsOf = (table: FactTable, id: string) => [...(explicitFacts(design)[table].get(id)?.keys() ?? [])];
   const nameOf = (id: string): string => writeName(design, id);
   const declare = (group?: string): readonly string[] =>
     [...design.nodes.values()].flatMap(({ id, kind, parent }) => {
@@ -21,7 +21,7 @@ export function writeAllLines(design: Design): string {
     const { arrow, label } = writeCall(design, id);
     return joinNonEmpty([`${nameOf(source)} ${arrow} ${nameOf(target)}`, label], ": ");
   });
-  const journeys = [...statedFacts(design).journeys.keys()].flatMap((id) => writeJourney(design, id, nameOf));
+  const journeys = [...explicitFacts(design).journeys.keys()].flatMap((id) => writeJourney(design, id, nameOf));
   const facts = writeDesignFacts(design, pathsOf("design", "")).join(", ");
   return joinNonEmpty([facts && `design (${facts})`, ...declare(), ...calls, ...journeys], "\n");
 }
@@ -30,7 +30,7 @@ export function writeAllLines(design: Design): string {
 export function findReadBackErrors(design: Design, text = writeAllLines(design)): readonly string[] {
   const reading = readText(text, design);
   const mismatchesOf = (id: string) =>
-    statedTables.flatMap((table) => findMismatches(reading.design, design, table).get(id) ?? []);
+    factTables.flatMap((table) => findMismatches(reading.design, design, table).get(id) ?? []);
   return [
     ...reading.problems.flatMap(({ at, text: message, isNote }) =>
       isNote ? [] : `${text.slice(at.from, at.to)}: ${message}`,
