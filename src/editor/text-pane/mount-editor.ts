@@ -103,7 +103,7 @@ export function mountEditor(host: HTMLElement, session: Session, engine: TextEng
 
   // Code that moves or restores focus sees only the host.
   host.focus = () => view.focus();
-  const unsubscribe = ui.subscribe(textRequestSlice, handleRequest);
+  const unsubscribe = ui.subscribe(textRequestSlice, () => void handleRequest());
   const stopSaving = listen(window, "pagehide", () => {
     leave();
     session.saveBeforeUnload();

@@ -1,5 +1,4 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
-import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, idsOf } from "#src/core/util/collections.ts";
@@ -42,6 +41,8 @@ interface Run {
   readonly area: PlacementArea;
   /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
   revert: ChangeSet;
+  /** True once the run has changed the design. */
+  readonly hasStep?: boolean;
 }
 
 /** Longer than the gap between most keystrokes, because each update renders the canvas and starts an analysis. */
@@ -167,8 +168,8 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     isApplying = false;
     if (rejection === null) stored = wording;
     else session.notify("problem", rejection);
+    run = { ...current, revert: textChanges(view.text, typed), hasStep: current.hasStep || shown !== design };
     shown = design;
-    run = { ...current, revert: textChanges(view.text, typed) };
     batches.shift();
     settled = text;
     patch(textChanges(text.toString(), view.text), view);
@@ -215,7 +216,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
 
   /** An invalid line isn't in the undo history, so if it's all that the last run typed, undo only reverts that line. */
   function undo(): void {
-    const hasStep = run === null ? getState().canUndo : !isEmpty(diffDesigns(run.base, design));
+    const hasStep = run === null ? getState().canUndo : run.hasStep;
     if (hasStep || settled.toString() === stored) session.undo();
     else [shown, run, isUndoing] = [null, null, true];
   }

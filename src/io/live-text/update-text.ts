@@ -62,7 +62,10 @@ function updateExport(reading: Reading, design: Design): Reading {
 
 type Step = (comparison: Comparison) => readonly Patch[];
 
+/** Each gives up more of the wording. The last keeps only the comments. */
 const fallbacks: readonly Step[] = [
+  (comparison) =>
+    stripValues(comparison, findDifferences(comparison.design, comparison.wanted).flatMap(comparison.mentionsOf)),
   // These values can apply to other records, as a timeout after a name does to all its callers.
   (comparison) =>
     stripValues(

@@ -50,7 +50,7 @@ const pick = <Item>(random: Random, items: readonly Item[]) => items[random.belo
 type Field = Pick<SettingField, "name"> & Partial<SettingField>;
 
 const fragments = [
-  ...String.raw`api API db redis x4 1 10% 4k/s 2s reads calls and the with on design journey nothing async parallel max`.split(
+  ..."api API db redis x4 1 10% 4k/s 2s reads calls and the with on design journey nothing async parallel max".split(
     " ",
   ),
   ...String.raw`" “ ( ) [ ] { } , ; : # @ \ -> -- ..> || + - * / . = < é 数据 m7g.large multi-AZ (EU) trait from`.split(
