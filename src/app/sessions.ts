@@ -14,11 +14,14 @@ import { startLayoutWorker } from "#src/editor/workers/layout/start-layout-worke
 import { createSimulationEngine } from "#src/editor/workers/simulation-engine.ts";
 import { clock, lock, type OpenDesign, openAsNew, openDesigns, storage } from "./services.ts";
 
-const backgroundAnalysis = createBackgroundAnalysisEngine(startAnalysisWorker);
-
-const simulator = createSimulationEngine(startSimulationWorker);
-
-const layout = createLayoutEngine(startLayoutWorker);
+/** Every session shares these, but has its own analysis worker. */
+const sharedServices = {
+  kinds: kindDirectory,
+  backgroundAnalysisEngine: createBackgroundAnalysisEngine(startAnalysisWorker),
+  simulator: createSimulationEngine(startSimulationWorker),
+  layout: createLayoutEngine(startLayoutWorker),
+  clock,
+};
 
 export async function openDesign(id: string): Promise<StorageResult<OpenDesign>> {
   await openDesigns.closing;
@@ -44,14 +47,10 @@ export async function openDesign(id: string): Promise<StorageResult<OpenDesign>>
     savedAtMs: stored === null || stored.summary.revision === 0 ? null : stored.summary.savedAtMs,
     editing: stored?.unsaved === undefined ? storedEditing : stored.unsaved.editing,
     unsaved: stored?.unsaved,
-    kinds: kindDirectory,
+    ...sharedServices,
     storage,
     lock,
     engine,
-    backgroundAnalysisEngine: backgroundAnalysis,
-    simulator,
-    layout,
-    clock,
     openAsNew: (other) => void openAsNew(other),
     metricsVisibility: loadMetricsVisibility(id),
   });
@@ -94,15 +93,7 @@ export function openFollower(options: {
   readonly maxLoad?: number;
 }): OpenDesign {
   const engine = createAnalysisEngine(startAnalysisWorker, clock);
-  const dependencies = {
-    kinds: kindDirectory,
-    engine,
-    backgroundAnalysisEngine: backgroundAnalysis,
-    simulator,
-    layout,
-    clock,
-  };
-  const session = createSession({ ...dependencies, ...options, revision: 0 });
+  const session = createSession({ ...sharedServices, ...options, engine, revision: 0 });
   return {
     session,
     close() {

@@ -69,7 +69,7 @@ function SharedDesign({ design }: { readonly design: Design }) {
         name: "Save a copy",
         group: "design",
         shortcuts: ["Ctrl+S"],
-        run: () => void openAsNew(session.store.getState().design),
+        run: () => void openAsNew(session.getDesign()),
       },
     ]);
     setEditor({ session, actions });

@@ -17,7 +17,7 @@ export async function findUpdateTarget(): Promise<UpdateTarget | null> {
   const session = currentSession();
   if (session === null) return null;
   const refusal = await findRefusal(session);
-  return { session, refusal, editableDesign: () => (refusal === null ? session.store.getState().design : null) };
+  return { session, refusal, editableDesign: () => (refusal === null ? session.getDesign() : null) };
 }
 
 async function findRefusal(session: Session): Promise<string | null> {

@@ -5,7 +5,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { ImportDialog, type UpdateOffer } from "#src/editor/import/import-dialog.tsx";
 import { createImportDraft, type ImportDraftOptions } from "#src/editor/import/import-draft.ts";
 import { fileNameOf } from "#src/editor/import/import-text.ts";
-import type { Session } from "#src/editor/session/session.ts";
+import type { NoticeAction, Session } from "#src/editor/session/session.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { readHostedRoom } from "../collaboration/hosted-rooms.ts";
 import type { UpdateTarget } from "./find-update-target.ts";
@@ -77,7 +77,7 @@ const replaceDesign: Command<Design> = (current, imported) =>
   succeed({ ...current, ...imported, name: current.name === defaultDesignName ? imported.name : current.name });
 
 function applyToOpenDesign(session: Session, label: string, design: Design): boolean {
-  const hadTraffic = hasTraffic(session.store.getState().design);
+  const hadTraffic = hasTraffic(session.getDesign());
   // The first rate opens the analysis pane only if metrics aren't hidden.
   if (!hadTraffic && hasTraffic(design)) session.setMetricsVisibility("auto");
   const isApplied = session.runOrNotify(label, replaceDesign, design);
@@ -85,7 +85,7 @@ function applyToOpenDesign(session: Session, label: string, design: Design): boo
   return isApplied;
 }
 
-function undoAction(session: Session): { readonly label: string; readonly run: () => void } {
+function undoAction(session: Session): NoticeAction {
   const { revision } = session.store.getState();
   // After another edit, Undo would revert that edit instead.
   return { label: "Undo", run: () => session.store.getState().revision === revision && session.undo() };

@@ -14,6 +14,7 @@ import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
+import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { displayedDesign, onDisplayChange, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -207,7 +208,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const ids = new Set([...idsOf(drags), ...frameContents]);
     if (!sameMembers(ids, dragged)) {
       dragged = ids;
-      moving = withDescendants(session.store.getState().design, ids);
+      moving = withDescendants(session.getDesign(), ids);
     }
     pendingMoves = offsetMoves(drags, initialOffset);
     if (frame === 0) frame = requestAnimationFrame(flushMoves);
@@ -248,7 +249,7 @@ export function createCanvasStore(session: Session): CanvasStore {
 
   /** Returns the drop targets at a point: the container and, for an unconnected node, the edge to insert it into. */
   function findDropTargets(center: Position, boxes: CanvasState["boxes"], routes: Routes) {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     const [only, ...others] = dragged;
     const canInsert = only === undefined || (!isCopying && others.length === 0 && canInsertIntoEdge(design, only));
     const canEnterCard = only === undefined || (!isCopying && stored.get(only)?.type === "component");
@@ -280,12 +281,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       const stopExpanding = uiStore(session).subscribe(expandedNodeSlice, sync);
       const stopToggling = onDisplayChange(session, sync);
       const stopSyncing = session.store.subscribe((state, before) => {
-        if (
-          state.design !== before.design ||
-          state.selectedNodes !== before.selectedNodes ||
-          state.selectedEdges !== before.selectedEdges
-        )
-          sync();
+        if (state.design !== before.design || hasSelectionChanged(state, before)) sync();
       });
       return () => {
         stopExpanding();
@@ -305,8 +301,8 @@ export function createCanvasStore(session: Session): CanvasStore {
       isCanceled = hasFocusView(session);
       if (isCanceled) return session.notify("info", fixedLayoutMessage);
       const ids = idsOf(nodes);
-      frameContents = isAlone ? [] : findDraggedFrameContents(session.store.getState().design, getState().boxes, ids);
-      frameDescendants = withDescendants(session.store.getState().design, frameContents);
+      frameContents = isAlone ? [] : findDraggedFrameContents(session.getDesign(), getState().boxes, ids);
+      frameDescendants = withDescendants(session.getDesign(), frameContents);
       initialOffset = offset;
       moveDragged(nodes.map(({ id, position }) => ({ type: "position", id, position, dragging: true })));
     },
@@ -331,7 +327,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     },
     endDrag(point, primary, asCopy) {
       if (frame !== 0) flushMoves();
-      const { design } = session.store.getState();
+      const design = session.getDesign();
       const { nodes, boxes, expansion, dropTarget: parent } = getState();
       const positions = new Map<string, Position>();
       for (const node of nodes) {

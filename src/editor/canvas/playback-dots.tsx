@@ -29,7 +29,7 @@ export function PlaybackDots() {
     const context = canvas?.getContext("2d") ?? null;
     if (canvas === null || context === null || traces === undefined) return;
     const colors = readTokens(canvas, colorTokens);
-    const paths = new RequestAnimator(traces, createEdgeLookup(tools.session.store.getState().design));
+    const paths = new RequestAnimator(traces, createEdgeLookup(tools.session.getDesign()));
     let lastFrameKey = "";
     let frame = requestAnimationFrame(function draw() {
       frame = requestAnimationFrame(draw);

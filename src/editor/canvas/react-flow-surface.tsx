@@ -241,7 +241,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
           !isOnTitle &&
           isNearBorder(canvas.getState().boxes.get(id), view.toCanvas(clientPoint(event)), 8 / view.zoom())
         ) {
-          const name = nodeName(session.store.getState().design, id);
+          const name = nodeName(session.getDesign(), id);
           session.runOrNotify(`Resize ${name} to fit`, fitContainer, { id, kinds: kindDirectory });
           return;
         }

@@ -9,7 +9,7 @@ import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice, typedNodesSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import type { CanvasState } from "./canvas-state.ts";
@@ -24,10 +24,10 @@ import { fitExpansion } from "./shards/follow-expansion.ts";
 type Viewport = ReturnType<FlowView["viewport"]>;
 
 /** Stores a session's viewport while the canvas shows another session. */
-const lastViewportSlice = defineSlice<Viewport | null>(() => null);
+const lastViewportSlice = defineNullableSlice<Viewport>();
 
 /** The result of the last automatic fit, and the zoom limit that it had. */
-const lastFitSlice = defineSlice<{ readonly viewport: Viewport; readonly maxZoom: number } | null>(() => null);
+const lastFitSlice = defineNullableSlice<{ readonly viewport: Viewport; readonly maxZoom: number }>();
 
 /** Above this zoom level, the cards of a small design look oversized next to the rest of the UI. */
 const maxAutoZoom = 1.25;
@@ -45,7 +45,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
     // Set the viewport before the first paint to avoid a flash of the wrong view.
     if (before === null) fitAll(true);
     else tools.view.setViewport(before);
-    const isLayoutPending = () => needsLayout(tools.session.store.getState().design);
+    const isLayoutPending = () => needsLayout(tools.session.getDesign());
     let wasLayoutPending = isLayoutPending();
     let wasFocusView = false;
     let animationFrame = 0;
@@ -138,7 +138,7 @@ function isTouchViewer({ session }: CanvasTools): boolean {
 }
 
 function viewOfClients(tools: CanvasTools, bounds: Box, area: Box): Viewport {
-  const { design } = tools.session.store.getState();
+  const design = tools.session.getDesign();
   const names = nodeNames(design, [...componentBoxes(tools.canvas.getState()).keys()]);
   const clients = [...design.journeys.values()].flatMap(({ source }) => boundsOfItems(tools, [source]) ?? []);
   return legibleViewport({ bounds, names, clients }, area);

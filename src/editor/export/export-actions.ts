@@ -108,7 +108,7 @@ export function exportActions(session: Session): readonly Action[] {
       shortcuts: ["Ctrl+Shift+S"],
       keywords: ["export", "save", "json", "backup"],
       run: () => {
-        const { design } = session.store.getState();
+        const design = session.getDesign();
         download(fileName(design.name, "plimsoll.json"), printDesignFile(withStoredProducts(design)));
       },
     },

@@ -71,7 +71,7 @@ export async function downloadPng(
   sequence = openSequence(session),
   selection: Design | null = null,
 ): Promise<ExportMessage> {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const image = await rasterize(renderSession(session, sequence, selection), scale);
   const png = new Uint8Array(await image.png.arrayBuffer());
   // The embedded design lets the PNG be imported again, but would reveal what a selection leaves out.

@@ -73,7 +73,7 @@ export async function printReport(session: Session): Promise<ExportMessage> {
 
 /** `pending` names the analyses that didn't finish within `maxWaitMs`. */
 async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?: number) {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const port = measuredTargetsOf(design).length > 0 ? uiStore(session).get(calibrationPortSlice) : null;
   const [state, measured = []] = await Promise.all([
     waitForReport(session, isFull, maxWaitMs),

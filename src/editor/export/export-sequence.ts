@@ -26,7 +26,7 @@ export function openSequence(session: Session): JourneySequence | null {
 }
 
 export function exportFileName(session: Session, sequence: JourneySequence | null, extension: string): string {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   return fileName(
     sequence === null ? design.name : `${design.name} ${journeyName(design, sequence.journey)}`,
     extension,
@@ -34,7 +34,7 @@ export function exportFileName(session: Session, sequence: JourneySequence | nul
 }
 
 export function downloadMermaidSequence(session: Session, sequence: JourneySequence): string {
-  const text = writeMermaidSequence(session.store.getState().design, sequence);
+  const text = writeMermaidSequence(session.getDesign(), sequence);
   download(exportFileName(session, sequence, "mmd"), text, "application/octet-stream");
   return "";
 }

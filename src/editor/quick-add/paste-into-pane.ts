@@ -9,7 +9,7 @@ import { isAppendable } from "#src/io/with-wording.ts";
 
 /** Applies several lines of text syntax and opens the text pane. Returns false for any other text. */
 export function pasteIntoPane(session: Session, text: string, area?: PlacementArea): boolean {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const parsed = isMermaid(text) ? null : parsePastedText(text, design);
   if (!parsed?.wording?.includes("\n")) return false;
   const { nodes, edges, journeys } = planText(parsed, { design, maxNodes: limits.nodes, isWholeDesign: true }).drawn;

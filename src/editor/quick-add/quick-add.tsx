@@ -123,7 +123,7 @@ function QuickAddInput() {
     const { drawn, undoLabel, mentions, error, isEmpty } = preview.plan;
     if (error !== null) session.notify("problem", formatTextError(error));
     if (isEmpty || error !== null) return;
-    const before = session.store.getState().design;
+    const before = session.getDesign();
     const command = inSelectedJourney(session, upsertWithWording(draft), true);
     if (!session.runOrNotify(undoLabel, command, { records: drawn, kinds: kindDirectory })) return;
     offerToUseNewEdge(session, before);

@@ -11,7 +11,7 @@ import type {
   UnsavedEdits,
   WriterLock,
 } from "./ports.ts";
-import type { SaveState } from "./session.ts";
+import type { SaveState, Session } from "./session.ts";
 
 const debounceMs = 150;
 /**
@@ -46,17 +46,9 @@ export interface SaverOptions {
   readonly onReloaded: (design: Design) => void;
 }
 
-export interface Saver {
+export interface Saver extends Pick<Session, "flush" | "saveBeforeUnload" | "forceSave" | "takeOver" | "close"> {
   scheduleSave(): void;
-  /** Saves immediately. Resolves when all edits so far are saved or the save fails. */
-  flush(): Promise<void>;
-  /** Starts a save synchronously, for use when the page is hidden or unloads. */
-  saveBeforeUnload(): void;
-  /** Marks the design as unsaved and saves it again. Call this if the browser might have lost its storage. */
-  forceSave(): void;
   isReadOnly(): boolean;
-  takeOver(): Promise<void>;
-  close(): Promise<void>;
 }
 
 const lockedMessage = "This design is being edited in another tab. Take over to edit it here.";

@@ -18,7 +18,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
-import { absolutePosition, anchorIdOf, undeletableItems } from "#src/core/design/queries.ts";
+import { absolutePosition, anchorIdOf, canvasItem, undeletableItems } from "#src/core/design/queries.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -78,10 +78,10 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
 
   /** Selects the top-level items among those that were added. */
   function selectNew(before: Design): void {
-    const { design } = current();
-    const isNew = (id: string | undefined) => id !== undefined && !before.nodes.has(id) && !before.annotations.has(id);
-    const added = [...design.nodes.values(), ...design.annotations.values()].filter(({ id }) => isNew(id));
-    select(idsOf(added.filter(({ parent }) => parent === undefined || !isNew(parent))), []);
+    select(
+      outermostNewIds(before, current().design, ({ parent }) => parent),
+      [],
+    );
   }
 
   /** Inserts and selects copied items. Without a target position, they're offset from the originals. */
@@ -213,13 +213,18 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
   };
 }
 
+/** Returns the IDs of the added items whose owner wasn't added with them. */
+function outermostNewIds(before: Design, after: Design, ownerOf: typeof anchorIdOf): string[] {
+  const isNew = (id: string | undefined) => id !== undefined && canvasItem(before, id) === undefined;
+  const items = [...after.nodes.values(), ...after.annotations.values()];
+  return idsOf(items.filter((item) => isNew(item.id) && !isNew(ownerOf(item))));
+}
+
 /** Pastes dragged copies and assigns them to groups by the same rules as moved items. */
 const duplicateFragment: typeof pasteFragment = (design, args) => {
   const pasted = pasteFragment(design, args);
   if (!pasted.ok) return pasted;
-  const isNew = (id: string | undefined) => id !== undefined && !design.nodes.has(id) && !design.annotations.has(id);
-  const added = [...pasted.value.nodes.values(), ...pasted.value.annotations.values()].filter(({ id }) => isNew(id));
-  const ids = idsOf(added.filter((item) => !isNew(anchorIdOf(item))));
+  const ids = outermostNewIds(design, pasted.value, anchorIdOf);
   return updateContainment(numberDuplicateNames(design, pasted.value), { ids, kinds: args.kinds });
 };
 

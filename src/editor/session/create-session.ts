@@ -195,6 +195,7 @@ export function createSession(options: SessionOptions): Session {
   return {
     ...clipboard,
     store,
+    getDesign: () => getState().design,
     run,
     runOrNotify,
     applyDesign: edits.applyDesign,

@@ -29,7 +29,8 @@ export interface EditControllerOptions {
 }
 
 export interface EditController
-  extends Pick<Session, "run" | "runOrNotify" | "applyDesign" | "guardEdits" | "checkpointField"> {
+  extends Pick<Session, "run" | "runOrNotify" | "applyDesign" | "guardEdits" | "checkpointField">,
+    Pick<Session, "undo" | "redo" | "enterField" | "leaveField" | "enableCollaboration"> {
   /** Like `runOrNotify`, but never merges into the active field's undo step. Use it for asynchronous changes. */
   runAsSeparateStep<Args>(label: string, command: Command<Args>, args: Args): boolean;
   /**
@@ -39,12 +40,7 @@ export interface EditController
   runInOperation<Args>(operationId: string, label: string, command: Command<Args>, args: Args): boolean;
   /** Applies a loaded or remote change without creating an undo step. */
   change(next: Design, source: "load" | "remote"): void;
-  undo(): void;
-  redo(): void;
-  enterField(field: string): void;
-  leaveField(field: string): void;
   steps(): UndoStacks;
-  enableCollaboration(collaborativeUndo: CollaborativeUndo, idSuffix: string): void;
 }
 
 /** Applies all changes to the design: user commands, which can be undone, and loaded or remote changes. */

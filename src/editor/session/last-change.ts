@@ -1,6 +1,7 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { hasChanged } from "./has-changed.ts";
 import type { SessionState } from "./session.ts";
 import type { MergeKey } from "./undo-history.ts";
 
@@ -23,10 +24,7 @@ export function trackLastChange(store: StoreApi<SessionState>, getMergeKey: () =
   store.subscribe((state, previousState) => {
     const { design, report, whatIfEffects, modelRevision: revision, lastChange } = state;
     if (report === null && previousState.report !== null && lastChange !== null) store.setState({ lastChange: null });
-    const hasNewResults =
-      report !== previousState.report ||
-      state.reportRevision !== previousState.reportRevision ||
-      state.pendingRiskChecks !== previousState.pendingRiskChecks;
+    const hasNewResults = hasChanged(state, previousState, ["report", "reportRevision", "pendingRiskChecks"]);
     if (!hasNewResults || report === null || state.reportRevision !== revision || state.pendingRiskChecks > 0) return;
     const mergeKey = getMergeKey();
     const previous = latest;

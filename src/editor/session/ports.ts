@@ -28,6 +28,7 @@ import type { WhatIf } from "#src/core/what-if/what-if.ts";
 export interface DesignSummary {
   readonly id: string;
   readonly name: string;
+  /** A counter that increments on each save. */
   readonly revision: number;
   readonly savedAtMs: number;
   readonly createdAtMs: number;

@@ -175,6 +175,8 @@ export interface SessionState extends BackgroundAnalysisStates {
 
 export interface Session {
   readonly store: StoreApi<SessionState>;
+  /** Returns the current design without subscribing to it. */
+  getDesign(): Design;
   /**
    * Runs a command as one undo step. Returns null on success, or an error message for the caller to show. Edits within a
    * second of each other that have the same label and `gesture` (such as the ID of a dragged slider) merge into one step.

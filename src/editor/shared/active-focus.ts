@@ -1,6 +1,6 @@
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, type Slice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, type Slice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 
 export interface ActiveFocus extends FocusView {
   readonly isJourney: boolean;
@@ -9,7 +9,7 @@ export interface ActiveFocus extends FocusView {
 }
 
 /** The part of the design that this user's canvas shows, in a temporary layout. Null if it shows everything. */
-export const focusSlice: Slice<ActiveFocus | null> = defineSlice<ActiveFocus | null>(() => null);
+export const focusSlice: Slice<ActiveFocus | null> = defineNullableSlice<ActiveFocus>();
 
 export const fixedLayoutMessage = "Focus uses a temporary layout. Exit focus to add or move items.";
 

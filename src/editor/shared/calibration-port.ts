@@ -3,7 +3,7 @@ import type { MeasurementComparison } from "#src/core/calibration/compare-measur
 import type { Design } from "#src/core/design/document.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 /** The calibration features that other panes use. Their code and worker load on first use. */
 export interface CalibrationPort {
@@ -13,7 +13,7 @@ export interface CalibrationPort {
   readonly compareAll: (design: Design) => Promise<readonly MeasurementComparison[]>;
 }
 
-export const calibrationPortSlice = defineSlice<CalibrationPort | null>(() => null);
+export const calibrationPortSlice = defineNullableSlice<CalibrationPort>();
 
 export interface CalibrationRequest {
   /** Defaults to the item in the inspector, or else the busiest journey. */
@@ -23,7 +23,7 @@ export interface CalibrationRequest {
 }
 
 /** Null while the dialog is closed. A new request adds its files to the open dialog. */
-export const calibrationRequestSlice = defineSlice<CalibrationRequest | null>(() => null);
+export const calibrationRequestSlice = defineNullableSlice<CalibrationRequest>();
 
 export function showCalibration(session: Session, request: CalibrationRequest | null): void {
   uiStore(session).set(calibrationRequestSlice, request);

@@ -9,7 +9,7 @@ import { focusSlice } from "./active-focus.ts";
 export const unsavedGroupsSlice = defineSlice<((design: Design) => Design) | null>(() => null);
 
 export function displayedDesign(session: Session): Design {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const ui = uiStore(session);
   return ui.get(focusSlice)?.design ?? ui.get(unsavedGroupsSlice)?.(design) ?? design;
 }

@@ -1,6 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 export const mainImportFormats = "Docker Compose, Kubernetes, Terraform, traces, draw.io, Mermaid";
 
@@ -34,7 +34,7 @@ async function isPastedLoadTest(text: string): Promise<boolean> {
 type ImageDropHandler = (files: readonly File[], position: Position) => void;
 
 /** Handles images dropped on the window. Null if the session has no editable canvas. */
-export const imageDropSlice = defineSlice<ImageDropHandler | null>(() => null);
+export const imageDropSlice = defineNullableSlice<ImageDropHandler>();
 
 export function imageDropHandlerOf(session: Session | null): ImageDropHandler | null {
   return session === null ? null : uiStore(session).get(imageDropSlice);

@@ -118,7 +118,7 @@ export function questionActions(session: Session): readonly Action[] {
 }
 
 export function savedQuestionActions(session: Session): readonly Action[] {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   return [...design.scenarios.values()].map((scenario) => ({
     ...action(`saved-question ${scenario.id}`, savedQuestionTitle(design, scenario), () =>
       showQuestion(session, questionOf(scenario), { savedId: scenario.id }),

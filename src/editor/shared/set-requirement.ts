@@ -9,7 +9,7 @@ export function setRequirement(
   name: RequirementField["name"],
   amount: number | undefined,
 ): string | null {
-  const { [name]: _, ...others } = session.store.getState().design.requirements;
+  const { [name]: _, ...others } = session.getDesign().requirements;
   const title = requirementFields.find((field) => field.name === name)?.title ?? name;
   const requirements = amount === undefined ? others : { ...others, [name]: amount };
   return session.run(`Set ${inSentence(title)}`, setRequirements, { requirements }, `requirements ${name}`);

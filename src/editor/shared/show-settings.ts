@@ -1,9 +1,10 @@
 import { useEffect } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { hasChanged, hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isTextFocusedSlice } from "#src/editor/ui-store/text-pane-state.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { revealAnalysisPane } from "./pane-layout.ts";
 
@@ -12,7 +13,7 @@ export type SettingsRequest =
   | { readonly table: "nodes" | "edges" | "journeys"; readonly id: string; readonly setting?: string }
   | { readonly table: "design"; readonly setting?: string };
 
-export const settingsRequestSlice = defineSlice<SettingsRequest | null>(() => null);
+export const settingsRequestSlice = defineNullableSlice<SettingsRequest>();
 
 /** True while the analysis takes the inspector's place, although something may be selected. */
 export const isInspectorHiddenSlice = defineSlice<boolean>(() => false);
@@ -23,9 +24,9 @@ export function useInspectorVisibility(): void {
   useEffect(
     () =>
       session.store.subscribe((now, before) => {
-        const isNewSelection = now.selectedNodes !== before.selectedNodes || now.selectedEdges !== before.selectedEdges;
+        const isNewSelection = hasSelectionChanged(now, before);
         const isFirstRate = before.design.journeys.size === 0 && now.redaction === null && hasTraffic(now.design);
-        const wantsResult = isFirstRate || now.load !== before.load || now.requestedPage !== before.requestedPage;
+        const wantsResult = isFirstRate || hasChanged(now, before, ["load", "requestedPage"]);
         if (!isNewSelection && !wantsResult) return;
         const ui = uiStore(session);
         const wasClosed = ui.get(isInspectorHiddenSlice) || before.selectedNodes.size + before.selectedEdges.size === 0;

@@ -62,7 +62,7 @@ function afterFirstRate(session: Session, start: () => void): void {
 
 /** Plays a saved scenario, in which an effect without a start time begins with the run. */
 export function simulateScenario(session: Session, id: string, recoveryMs = 0): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const scenario = design.scenarios.get(id);
   const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
   if (scenario !== undefined)

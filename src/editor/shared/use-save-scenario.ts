@@ -13,7 +13,7 @@ const defaultStartSeconds = 10;
 export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void {
   const session = useSessionCommands();
   return (effects) => {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     const id = nextId(design, "scenario");
     const name = effects.map((effect) => formatEffectLabel(design, effect)).join(", ");
     const timed = effects.map((effect) => ({ ...effect, atMs: effect.atMs ?? defaultStartSeconds * 1000 }));

@@ -25,7 +25,7 @@ export function analyzeAction(
     disabledReason: ({ redaction }) => (redaction === null ? null : metricsHiddenMessage),
     isOn,
     run() {
-      if (!hasTraffic(session.store.getState().design)) return requestTraffic(session);
+      if (!hasTraffic(session.getDesign())) return requestTraffic(session);
       const turnsOn = !isOn();
       if (!turnsOn) {
         // Their controls are about to disappear.

@@ -18,7 +18,7 @@ export function SessionBanners() {
   const analysisFailure = useSession((state) => state.analysisFailure);
 
   function downloadFile(): void {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     download(fileName(design.name, "plimsoll.json"), printDesignFile(withStoredProducts(design)));
   }
 

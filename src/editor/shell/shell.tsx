@@ -1,6 +1,7 @@
 import { X } from "lucide-react";
 import { type ReactNode, type RefCallback, useCallback, useEffect, useLayoutEffect, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isPaneClosedIn, setPaneClosedIn } from "#src/editor/shared/closed-panes.ts";
@@ -196,7 +197,7 @@ function useRetryOnChange(): (retry: () => void) => () => void {
   return useCallback(
     (retry) =>
       store.subscribe((now, before) => {
-        if (now.design !== before.design || now.report !== before.report) retry();
+        if (hasChanged(now, before, ["design", "report"])) retry();
       }),
     [store],
   );

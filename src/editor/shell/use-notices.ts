@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
@@ -26,7 +27,7 @@ export function useNotices(): void {
 function untilNextStep({ store }: Session): AbortSignal {
   const controller = new AbortController();
   const unsubscribe = store.subscribe((state, previous) => {
-    if (state.undoLabel === previous.undoLabel && state.redoLabel === previous.redoLabel) return;
+    if (!hasChanged(state, previous, ["undoLabel", "redoLabel"])) return;
     controller.abort();
     unsubscribe();
   });

@@ -130,7 +130,7 @@ export function simulationActions(session: Session): readonly Action[] {
       disabledReason: (state) =>
         unavailableReason(session, state) ??
         (spreadZonesOf(state.design).length === 0 ? "Set Zones on the design first." : null),
-      run: () => toggleFailure(session, buildEffect("zone-down", spreadZonesOf(session.store.getState().design)[0])),
+      run: () => toggleFailure(session, buildEffect("zone-down", spreadZonesOf(session.getDesign())[0])),
     },
     {
       id: "suppose-nothing",

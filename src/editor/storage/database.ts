@@ -1,6 +1,6 @@
 import { Dexie, type EntityTable, type Table } from "dexie";
 import { definedFields } from "#src/core/util/collections.ts";
-
+import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { databaseName } from "./database-name.ts";
 /**
  * Increment this on every schema change. Tabs with an older version then close their connection and prompt for a
@@ -10,20 +10,11 @@ export const databaseVersion = 4;
 /** The record format version. Records with a later version are listed but never overwritten. */
 export const recordVersion = 1;
 
-export interface DesignRecord {
-  readonly id: string;
-  readonly name: string;
-  /** A counter that increments on each save. */
-  readonly revision: number;
+export interface DesignRecord extends DesignSummary {
   readonly recordVersion: number;
   /** The design file in export format, with image references instead of image data. */
   readonly text: string;
   readonly checksum: string;
-  readonly savedAtMs: number;
-  readonly createdAtMs: number;
-  readonly nodeCount: number;
-  readonly edgeCount: number;
-  readonly trashedAtMs: number | null;
 }
 
 export interface SnapshotRecord {

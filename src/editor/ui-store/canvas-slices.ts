@@ -3,7 +3,7 @@ import type { ChangeMarker } from "#src/core/comparison/compare-designs.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 
 /** An uncommitted edit. The canvas draws its new components as previews. */
@@ -29,7 +29,7 @@ export interface BlastRadius {
 }
 
 /** The marks of the what-if answer that the canvas shows. */
-export const blastRadiusSlice = defineSlice<BlastRadius | null>(() => null);
+export const blastRadiusSlice = defineNullableSlice<BlastRadius>();
 
 /** The differences between the displayed design and an earlier version. */
 export interface CanvasComparison {
@@ -39,10 +39,10 @@ export interface CanvasComparison {
   readonly earlier: Design;
 }
 
-export const comparisonSlice = defineSlice<CanvasComparison | null>(() => null);
+export const comparisonSlice = defineNullableSlice<CanvasComparison>();
 
 /** Like `comparisonSlice`, but the unchanged items aren't dimmed, because their metrics matter too. */
-export const undimmedComparisonSlice = defineSlice<CanvasComparison | null>(() => null);
+export const undimmedComparisonSlice = defineNullableSlice<CanvasComparison>();
 
 /** IDs of the items to outline while two versions are compared. Setting a new array scrolls them into view. */
 export const comparisonFocusSlice = defineSlice<readonly string[]>(() => []);
@@ -68,7 +68,7 @@ export function useOutline(nodeIds: readonly string[] | undefined): void {
 }
 
 /** Short labels by node ID, shown under the names of components whose metrics are hidden. */
-export const nodeNotesSlice = defineSlice<ReadonlyMap<string, string> | null>(() => null);
+export const nodeNotesSlice = defineNullableSlice<ReadonlyMap<string, string>>();
 
 export interface Presentation {
   readonly slideIndex: number;
@@ -77,7 +77,7 @@ export interface Presentation {
   readonly isSlideListOpen?: boolean;
 }
 
-export const presentationSlice = defineSlice<Presentation | null>(() => null);
+export const presentationSlice = defineNullableSlice<Presentation>();
 
 /** Null ends the presentation. Starting one clears the selection, so that the arrow keys change slides. */
 export function setPresentation(session: Session, presentation: Presentation | null): void {

@@ -1,4 +1,4 @@
-import { defineSlice } from "./ui-store.ts";
+import { defineNullableSlice } from "./ui-store.ts";
 
 /** The save status of the file that `plimsoll open --watch` links to the design, or null if there's none. */
-export const fileStatusSlice = defineSlice<{ readonly label: string; readonly problem?: string } | null>(() => null);
+export const fileStatusSlice = defineNullableSlice<{ readonly label: string; readonly problem?: string }>();

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore, useUi } from "./ui-store.ts";
+import { defineNullableSlice, uiStore, useUi } from "./ui-store.ts";
 
 export interface GuideLink {
   readonly id: string;
@@ -24,7 +24,7 @@ export interface GuidePort {
 }
 
 /** Null on screens that have no guide. */
-export const guidePortSlice = defineSlice<GuidePort | null>(() => null);
+export const guidePortSlice = defineNullableSlice<GuidePort>();
 
 export function openGuidePage(session: Session, id: string): void {
   uiStore(session).get(guidePortSlice)?.openPage(id);

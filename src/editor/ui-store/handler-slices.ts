@@ -1,15 +1,12 @@
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import { defineSlice, type Slice } from "./ui-store.ts";
+import { defineNullableSlice } from "./ui-store.ts";
 
-/** Holds a function that one pane publishes for the others with `usePublish`. It is null while that pane is unmounted. */
-function defineHandler<Handler>(): Slice<Handler | null> {
-  return defineSlice<Handler | null>(() => null);
-}
+// Each slice holds a function that one pane publishes with `usePublish`. It is null while that pane is unmounted.
 
 /** Opens the quick add field and replaces its text. Null keeps the current text. */
-export const openQuickAddSlice = defineHandler<(text: string | null) => void>();
+export const openQuickAddSlice = defineNullableSlice<(text: string | null) => void>();
 
 /** Receives a component that is dragged from the palette. Positions are in client pixels. */
 export interface ComponentDropTarget {
@@ -19,7 +16,7 @@ export interface ComponentDropTarget {
   drop(component: ComponentChoice, client: Position): boolean;
 }
 
-export const componentDropSlice = defineHandler<ComponentDropTarget>();
+export const componentDropSlice = defineNullableSlice<ComponentDropTarget>();
 
 /** Returns the center and shape of the visible canvas, which determine where new components go. */
-export const placementAreaSlice = defineHandler<() => PlacementArea>();
+export const placementAreaSlice = defineNullableSlice<() => PlacementArea>();

@@ -3,13 +3,13 @@ import type { FindingRef } from "#src/core/design/document.ts";
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import type { AnalysisSection } from "#src/editor/session/pane-pages.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "./ui-store.ts";
 
 /**
  * The component that the risk list is filtered to. The ID is wrapped in an object, so that setting the same ID again
  * still expands the first risk.
  */
-export const findingsNodeSlice = defineSlice<{ readonly id: string } | null>(() => null);
+export const findingsNodeSlice = defineNullableSlice<{ readonly id: string }>();
 
 /** Opens the risk list, filtered to one component. Passing null clears the filter without opening the list. */
 export function showFindingsOf(session: Session, nodeId: string | null): void {
@@ -18,7 +18,7 @@ export function showFindingsOf(session: Session, nodeId: string | null): void {
 }
 
 /** The risk that was last expanded or collapsed in the Risks tab. Each new object moves the focus to that risk. */
-export const toggledRiskSlice = defineSlice<{ readonly key: string; readonly isExpanded: boolean } | null>(() => null);
+export const toggledRiskSlice = defineNullableSlice<{ readonly key: string; readonly isExpanded: boolean }>();
 
 /** Opens the Risks tab with one risk expanded. */
 export function showRisk(session: Session, risk: FindingRef): void {
@@ -28,7 +28,7 @@ export function showRisk(session: Session, risk: FindingRef): void {
 }
 
 /** The ID of the journey that the canvas highlights and the analysis tabs show. Null if none is selected. */
-export const selectedJourneySlice = defineSlice<string | null>(() => null);
+export const selectedJourneySlice = defineNullableSlice<string>();
 
 /** The collapsible sections of the analysis pane that are expanded. */
 export const expandedSectionsSlice = defineSlice<Partial<Record<AnalysisSection, boolean>>>(() => ({}));
@@ -42,7 +42,7 @@ export interface DrillView {
 }
 
 /** Null while the failure drill dialog is closed. */
-export const drillSlice = defineSlice<DrillView | null>(() => null);
+export const drillSlice = defineNullableSlice<DrillView>();
 
 export function showDrill(session: Session, view: DrillView | null): void {
   uiStore(session).set(drillSlice, view);
@@ -51,7 +51,7 @@ export function showDrill(session: Session, view: DrillView | null): void {
 export type ShareTabId = "link" | "together" | "picture" | "report" | "file" | "tools";
 
 /** The tab that the share dialog opens on. "best" lets the dialog choose, and null closes it. */
-export const shareDialogSlice = defineSlice<ShareTabId | "best" | null>(() => null);
+export const shareDialogSlice = defineNullableSlice<ShareTabId | "best">();
 
 export function showShareDialog(session: Session, tab: ShareTabId | "best" | null): void {
   uiStore(session).set(shareDialogSlice, tab);

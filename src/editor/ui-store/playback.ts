@@ -4,10 +4,11 @@ import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { type LiveState, liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
 import { secondsPerPoint } from "#src/core/metrics/simulation/live-traffic.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { isInProgress, matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import type { SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
-import { defineSlice, uiStore } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 
 /** The playback state of the simulation run that's shown on the canvas. */
@@ -69,12 +70,12 @@ function speedState(selectedSpeed: SimulationSpeed): Pick<PlaybackState, "select
 const maxLiveLagMs = 600;
 
 /** Explains why this view can't simulate, or is null if it can. */
-export const simulationBlockerSlice = defineSlice<string | null>(() => null);
+export const simulationBlockerSlice = defineNullableSlice<string>();
 
 export const playbackSlice = defineSlice<PlaybackState>((session) => {
   // Close playback if an interview changes the what-if effects or hides the metrics.
   session.store.subscribe((state, before) => {
-    if (state.whatIfEffects === before.whatIfEffects && state.redaction === before.redaction) return;
+    if (!hasChanged(state, before, ["whatIfEffects", "redaction"])) return;
     const playback = playbackCommands(session);
     const run = findRun(state, playback.getState().run);
     if (run !== null && (state.redaction !== null || !matchesWhatIf(run, state))) playback.close();

@@ -7,7 +7,7 @@ import {
   type SizedStep,
 } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore, useUi } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore, useUi } from "./ui-store.ts";
 import { type OpenEditor, useEditor } from "./use-session.ts";
 
 export const maxScalingLoad = 10_000;
@@ -36,7 +36,7 @@ export function changePlanSettings(session: Session, changes: Partial<PlanSettin
 }
 
 /** Why the steps can't be shown, such as during an interview. Null if they can. */
-export const scalingBlockerSlice = defineSlice<string | null>(() => null);
+export const scalingBlockerSlice = defineNullableSlice<string>();
 
 export type ScalingPlanView = {
   readonly load: number;
@@ -51,7 +51,7 @@ export type ScalingPlanView = {
 );
 
 /** Null while the plan is closed. */
-export const scalingPlanSlice = defineSlice<ScalingPlanView | null>(() => null);
+export const scalingPlanSlice = defineNullableSlice<ScalingPlanView>();
 
 export interface PreviewRequest {
   readonly load: number;
@@ -60,7 +60,7 @@ export interface PreviewRequest {
 }
 
 /** The load that the user wants to preview. */
-export const scalingRequestSlice = defineSlice<PreviewRequest | null>(() => null);
+export const scalingRequestSlice = defineNullableSlice<PreviewRequest>();
 
 /** Returns the index of the step that serves the request. Past the end of the plan, that's the last step. */
 export function requestedStepIndex(steps: readonly ScalingStep[], { load, stepIndex }: PreviewRequest): number {
@@ -87,7 +87,7 @@ export interface ScalingPreview {
 }
 
 /** The preview on the canvas. It can lag behind the request while the worker sizes the step. */
-export const scalingPreviewSlice = defineSlice<ScalingPreview | null>(() => null);
+export const scalingPreviewSlice = defineNullableSlice<ScalingPreview>();
 
 /** Returns the editor that the canvas shows: the preview's, or else the design's. */
 export function useShownEditor(): OpenEditor {

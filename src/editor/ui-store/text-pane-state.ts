@@ -1,11 +1,11 @@
 import type { Session } from "#src/editor/session/session.ts";
 import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
-import { defineSlice, uiStore } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "./ui-store.ts";
 
 export const textPaneToggle: PersistentToggle = createPersistentToggle("plimsoll.text-pane", false, "open");
 
 /** A request to focus the text pane and append this text, which can be empty. The pane clears it. */
-export const textRequestSlice = defineSlice<string | null>(() => null);
+export const textRequestSlice = defineNullableSlice<string>();
 
 /** True while the text pane has focus, so that the selection comes from its cursor. */
 export const isTextFocusedSlice = defineSlice<boolean>(() => false);

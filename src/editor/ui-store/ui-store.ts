@@ -27,6 +27,11 @@ export function defineSlice<State>(createState: (session: Session) => State): Sl
   return { createState };
 }
 
+/** Defines a slice that starts as null. */
+export function defineNullableSlice<State>(): Slice<State | null> {
+  return { createState: () => null };
+}
+
 const sessionSlices = new WeakMap<Session, Map<Slice<unknown>, unknown>>();
 
 function sliceStore<State>(session: Session, slice: Slice<State>): StoreApi<State> {

@@ -61,7 +61,7 @@ export function InputField({ input }: InputProps): ReactElement {
     if (of === "edge") return session.run(label, setEdgeSetting, { id, key, value });
     const args = { id, key, kinds: kindDirectory };
     if (value === undefined) return session.run(label, restoreValue, { ...args, original: original.current });
-    if (userValue === undefined) original.current = session.store.getState().design.nodes.get(id);
+    if (userValue === undefined) original.current = session.getDesign().nodes.get(id);
     return session.run(label, setExactValue, { ...args, value, catalog, work });
   }
 

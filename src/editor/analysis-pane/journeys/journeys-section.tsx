@@ -35,7 +35,7 @@ export function JourneysSection() {
   }
   const shown = isExpanded ? journeys : journeys.filter(({ id }, index) => index < maxRows || id === selectedId);
   const add = (): void => {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     const source = (table.get(selectedId ?? "") ?? journeys[0])?.source ?? findLikelySource(design, catalog);
     if (source !== null) setAddedId(addJourneyFrom(session, source));
   };

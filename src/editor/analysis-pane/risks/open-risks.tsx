@@ -55,7 +55,7 @@ export function OpenRisks() {
       : openRisksOfCard(findings, displayedGroups(session), nodeFilter.id);
   const isSearchable = candidates.flatMap(membersOf).length >= minRisksForSearch;
   const query = isSearchable ? search.trim().toLowerCase() : "";
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const shown =
     query === ""
       ? candidates

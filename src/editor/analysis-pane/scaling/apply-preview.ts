@@ -13,7 +13,7 @@ export function applyPreview(session: Session): void {
   const { design: before, load: loadBefore } = session.store.getState();
   if (!session.runOrNotify(`Apply scaling plan up to ${load}`, applyPlannedDesign, { base, planned: sized.design }))
     return;
-  const isChanged = session.store.getState().design !== before;
+  const isChanged = session.getDesign() !== before;
   previewLoad(session, null);
   session.setLoad(sized.load);
   if (isChanged) moveLoadOnUndo(session, loadBefore);

@@ -90,7 +90,7 @@ function CapacityPlan() {
           session.startBackgroundAnalysis(query);
         }}
       />
-      {plan === null ? null : <BlockView blocks={capacityBlocks(session.store.getState().design, plan)} />}
+      {plan === null ? null : <BlockView blocks={capacityBlocks(session.getDesign(), plan)} />}
       {changes.length === 0 || isReadOnly ? null : (
         <p>
           <Button variant="primary" onClick={apply}>

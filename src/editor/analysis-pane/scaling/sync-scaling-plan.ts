@@ -1,16 +1,16 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { planSettingsSlice, type ScalingPlanView, scalingPlanSlice } from "#src/editor/ui-store/scaling-slices.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 /** Restarting the search replaces its worker, so wait for a pause in typing. */
 const restartDelayMs = 300;
 
 /** The last finished plan, so that reopening it doesn't repeat the search. */
-const finishedSlice = defineSlice<{
+const finishedSlice = defineNullableSlice<{
   readonly view: Extract<ScalingPlanView, { status: "ready" }>;
   readonly state: Pick<SessionState, "design" | "modelRevision">;
-} | null>(() => null);
+}>();
 
 /** Even moving a component outdates a plan, because each step's design includes positions. */
 function isSameInput(...[first, second]: readonly Pick<SessionState, "design" | "modelRevision">[]): boolean {
@@ -58,7 +58,7 @@ export function syncScalingPlan(session: Session): () => void {
       const { isEditing, scaling } = session.store.getState();
       if (isEditing || scaling.progress !== null) return restart(restartDelayMs);
       session.startBackgroundAnalysis({ type: "scaling", load, headroom });
-      base = session.store.getState().design;
+      base = session.getDesign();
     }, delayMs);
   }
 

@@ -3,6 +3,7 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatStepTitle } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { presentationSlice, previewSlice, undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
@@ -47,7 +48,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
   let sizing: { readonly view: ReadyPlan; readonly load: number; readonly stepIndex: number } | null = null;
 
   function show({ steps, base }: ReadyPlan, stepIndex: number, load: number, sized: SizedStep): void {
-    const shown = follower.session.store.getState().design;
+    const shown = follower.session.getDesign();
     const next = { ...sized.design, images: base.images };
     follower.session.applyRemoteChange(diffDesigns(shown, next));
     follower.session.setLoad(load);
@@ -107,8 +108,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
     session.store.subscribe((state, before) => {
       // The preview would hide an edit, a selection, or a tool's effect.
       const isEditing =
-        state.design !== before.design ||
-        state.load !== before.load ||
+        hasChanged(state, before, ["design", "load"]) ||
         (state.selectedNodes !== before.selectedNodes && state.selectedNodes.size > 0) ||
         (state.tool !== before.tool && state.tool !== "select");
       if (isEditing) previewLoad(session, null);

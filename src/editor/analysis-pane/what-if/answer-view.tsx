@@ -104,7 +104,7 @@ export function useMarks(answer: WhatIfAnswer | null): void {
     const { question, marks } = answer;
     const effects = "effects" in question ? question.effects : [];
     uiStore(session).set(blastRadiusSlice, {
-      title: questionTitle(session.store.getState().design, question),
+      title: questionTitle(session.getDesign(), question),
       nodes: keyBy(marks, (mark) => mark.node),
       cutEdges: new Set(effects.flatMap(({ type, target = "" }) => (type === "partition" ? target : []))),
     });

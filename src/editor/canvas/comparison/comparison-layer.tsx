@@ -105,7 +105,7 @@ function useRevealHighlighted({ earlier }: CanvasComparison): readonly string[] 
   const tools = useCanvasTools();
   const focusIds = useUi(comparisonFocusSlice);
   const ids = useMemo(() => {
-    const { design } = tools.session.store.getState();
+    const design = tools.session.getDesign();
     return unique(
       focusIds.flatMap((id) => {
         const edge = design.edges.get(id) ?? earlier.edges.get(id);

@@ -107,7 +107,7 @@ export function connect(
   to: string,
   side?: Side,
 ): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   if (to === from && (edge === undefined || design.edges.get(edge.id)?.[edge.end] !== to)) return;
   if (edge !== undefined) {
     session.runOrNotify("Reconnect", moveConnectionEnd, { ...edge, to, side });
@@ -131,7 +131,7 @@ export function connect(
 
 /** If an edge can't be a call, notifies the user that it's display-only, and why. */
 export function notifyIfDrawnOnly(session: Session, id: string): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const edge = design.edges.get(id);
   if (edge?.drawnOnly !== true || touchesShape(design, edge)) return;
   const isReply = edge.guessed?.["drawnOnly"] === "reply";

@@ -24,7 +24,7 @@ export function EdgeLabelEditor({ edge, position }: EdgeLabelEditorProps) {
   const { run } = useSessionCommands();
   const input = useRef<HTMLInputElement>(null);
   const listId = useId();
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const edgeName = connectionName(design, edge);
   const applyLabel = (name: string) => run(`Label ${edgeName}`, renameEdge, { id: edge.id, name });
   const field = useTextEditing({

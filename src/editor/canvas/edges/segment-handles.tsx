@@ -31,7 +31,7 @@ export function SegmentHandles({ line: edge, route: { points }, labelBoxes }: Se
   const segments = middleSegments(points, pinned);
   const sourceCenter = centerOf(source);
   const { id } = edge;
-  const label = `Reroute ${connectionName(tools.session.store.getState().design, edge)}`;
+  const label = `Reroute ${connectionName(tools.session.getDesign(), edge)}`;
   const moveTo = (moved: MiddleSegment, at: number): LineChanges => {
     const route = segments.flatMap((segment): PinnedSegment[] => {
       if (segment !== moved && !segment.isPinned) return [];

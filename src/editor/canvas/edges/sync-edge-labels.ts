@@ -12,6 +12,7 @@ import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/plac
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { getOrCreate, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
@@ -102,13 +103,13 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   const ui = uiStore(session);
   const subscriptions = [
     session.store.subscribe((current, before) => {
-      const hasChanged =
+      const needsShapes =
         current.design.edges !== before.design.edges ||
         current.design.journeys !== before.design.journeys ||
         edgeStepNumbers(current.design, catalog) !== edgeStepNumbers(before.design, catalog) ||
         !hasSameRouting(current.headline, before.headline) ||
         shouldShowMetrics(current) !== shouldShowMetrics(before);
-      if (hasChanged) updateTexts();
+      if (needsShapes) updateTexts();
     }),
     showAllNumbers.subscribe(updateTexts),
     ui.subscribe(blastRadiusSlice, updateTexts),
@@ -124,14 +125,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
         current.groups.design.edges !== before.groups.design.edges || isCrowded(current) !== isCrowded(before);
       const isZoomed = current.unitsPerPixel !== before.unitsPerPixel;
       const hasNewShapes = (hasNewTexts || isZoomed) && refreshLabelTexts();
-      if (
-        hasNewShapes ||
-        isZoomed ||
-        current.routes !== before.routes ||
-        current.boxes !== before.boxes ||
-        current.detail !== before.detail
-      )
-        update();
+      if (hasNewShapes || isZoomed || hasChanged(current, before, ["routes", "boxes", "detail"])) update();
     }),
   ];
   return () => {

@@ -7,6 +7,7 @@ import { canvasItemCount } from "#src/core/design/queries.ts";
 import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session, Tool } from "#src/editor/session/session.ts";
 import { exitFocus, fixedLayoutMessage, focusSlice, hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -86,8 +87,7 @@ function followUntilExit(tools: CanvasTools): void {
       seen = session.store.getState();
       if (!viewingTools.includes(seen.tool)) exit();
       else if (seen.design !== before.design) return;
-      else if (seen.selectedNodes !== before.selectedNodes || seen.selectedEdges !== before.selectedEdges)
-        revealSelection(tools);
+      else if (hasSelectionChanged(seen, before)) revealSelection(tools);
       else if (seen.report !== before.report && isJourney()) update(ui.get(subjectSlice), false);
     }),
     session.onChange((change, source, isUndo) => {

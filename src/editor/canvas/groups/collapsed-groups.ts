@@ -1,3 +1,4 @@
+import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import { displayedDesign, displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { revealItems } from "../reveal-items.ts";
@@ -43,7 +44,7 @@ function keepSelectionVisible(tools: CanvasTools): () => void {
     const before = seen;
     seen = state;
     if (state.design !== before.design) selectCards();
-    else if (state.selectedNodes !== before.selectedNodes || state.selectedEdges !== before.selectedEdges) reveal();
+    else if (hasSelectionChanged(state, before)) reveal();
   });
   return () => {
     stopUnsaved();

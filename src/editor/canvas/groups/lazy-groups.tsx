@@ -1,7 +1,7 @@
 import type { EdgeProps, NodeProps } from "@xyflow/react";
 import { type JSX, useEffect } from "react";
 import type { Session } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
 import type { DesignFlowNode, FlowEdge } from "../react-flow-nodes.ts";
@@ -9,7 +9,7 @@ import type { DesignFlowNode, FlowEdge } from "../react-flow-nodes.ts";
 type CollapsedGroups = typeof import("./collapsed-groups.ts").collapsedGroups;
 
 /** The code for collapsed groups, or null until a design needs it. Suspense would blank the cards for 300 ms. */
-const loadedSlice = defineSlice<CollapsedGroups | null>(() => null);
+const loadedSlice = defineNullableSlice<CollapsedGroups>();
 
 export async function loadGroups(session: Session): Promise<CollapsedGroups> {
   const { collapsedGroups } = await import("./collapsed-groups.ts");

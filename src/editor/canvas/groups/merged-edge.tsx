@@ -57,7 +57,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const points = useVisiblePoints(record, route?.points ?? []);
   if (route === undefined) return null;
 
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const state = worstEdgeState(edges.map(stateOf));
   const line = lineAppearance(record, route.style, state);
   const label = mergedEdgeLabel(edges, true);

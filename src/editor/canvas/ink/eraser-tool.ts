@@ -34,7 +34,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
   }
 
   function touch(point: Position): void {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     for (const { id, element } of itemsAround(point)) {
       if (touched.has(id) || !isErasableByDrag(design, id)) continue;
       touched.set(id, element);
@@ -45,7 +45,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
 
   return {
     start(point) {
-      const { design } = session.store.getState();
+      const design = session.getDesign();
       const [top] = itemsAt(point);
       const node = design.nodes.get(top?.id ?? "");
       clickedNode = top !== undefined && node !== undefined && !undeletableItems(design).has(node.id) ? top : null;
@@ -77,7 +77,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
       for (const element of touched.values()) element.removeAttribute(erasedAttribute);
       touched.clear();
       if (!isCommitted || ids.length === 0) return;
-      session.runOrNotify(`Erase ${describeItems(session.store.getState().design, ids)}`, removeItems, { ids });
+      session.runOrNotify(`Erase ${describeItems(session.getDesign(), ids)}`, removeItems, { ids });
     },
   };
 }

@@ -98,7 +98,7 @@ function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandle
       const inside = findEnclosedNodes(tools, area());
       if (inside.join(" ") === enclosedKey) return;
       enclosedKey = inside.join(" ");
-      setPreview(session, session.store.getState().design, inside);
+      setPreview(session, session.getDesign(), inside);
     },
     end(isCommitted) {
       line.removeAttribute("d");
@@ -142,7 +142,7 @@ function createPenTool(tools: CanvasTools, line: SVGPathElement): GestureHandler
   };
 
   function commitStroke({ canvas }: CanvasTools, strokePoints: readonly Position[]): void {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     const { position, points: pairs } = toStoredStroke(strokePoints);
     const containerIds = new Set(strokePoints.map((point) => dropLocationAt(tools, point).container));
     const [containerId] = containerIds.size === 1 ? containerIds : [null];

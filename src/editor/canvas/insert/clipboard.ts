@@ -95,7 +95,7 @@ function pasteContent(tools: CanvasTools, text: string, pointer: Position | null
 /** Pastes copied nodes, a whole design, diagram text, or plain text, and scrolls the result into view. */
 function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | null): void {
   const { session } = tools;
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   if (!looksLikeDesign(text)) {
     if (isMermaid(text)) void pasteMermaid(tools, text, pointer);
     else if (!pasteDiagram(tools, parsePastedText(text, design), text, pointer)) pasteText(tools, text, pointer);

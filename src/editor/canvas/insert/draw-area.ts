@@ -14,7 +14,7 @@ const minSide = 48;
 
 /** Returns the IDs of the nodes whose center is inside a box. A container drawn there becomes their parent. */
 export function findEnclosedNodes({ canvas, session }: CanvasTools, area: Box): readonly string[] {
-  const { nodes } = session.store.getState().design;
+  const { nodes } = session.getDesign();
   // Skip nodes that are larger than the box, because they surround it.
   return [...canvas.getState().boxes].flatMap(([id, box]) =>
     containsPoint(area, centerOf(box)) && areaOf(box) < areaOf(area) && nodes.has(id) ? [id] : [],

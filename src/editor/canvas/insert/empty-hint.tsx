@@ -112,7 +112,7 @@ function useDragFromPalette(): RefObject<HTMLSpanElement | null> {
 
 /** Adds a line of text syntax at the viewport center. */
 function addExample({ session, view }: CanvasTools, source: string): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const { drawn, undoLabel } = planText(parseTextSyntax(source), { ...getPlacementArea(view), design });
   session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory });
 }

@@ -35,7 +35,7 @@ export function GhostPreview() {
     const before = visibleGhosts.current;
     visibleGhosts.current = added === null ? [] : listGhostItems(added);
     // If the previewed items were added before the viewport scrolled to them, scroll to them now.
-    const { nodes, annotations } = tools.session.store.getState().design;
+    const { nodes, annotations } = tools.session.getDesign();
     if (before.length > 0 && before.every(({ id }) => nodes.has(id) || annotations.has(id)))
       revealGhosts(tools, before);
     if (visibleGhosts.current.length === 0) return;

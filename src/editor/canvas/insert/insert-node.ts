@@ -70,7 +70,7 @@ export function planInsertion(
   placement: NextPlacement,
   choice: NodeSuggestion["selection"],
 ): Insertion | null {
-  const { design } = tools.session.store.getState();
+  const design = tools.session.getDesign();
   const node =
     "existingId" in choice
       ? design.nodes.get(choice.existingId)

@@ -34,7 +34,7 @@ export function findJourneyToggle(session: Session, edgeId: string): JourneyTogg
 /** Adds a connection to the highlighted journey or removes it, and offers to undo that. */
 export function toggleConnection(session: Session, edgeId: string): void {
   const toggle = findJourneyToggle(session, edgeId);
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const edge = design.edges.get(edgeId);
   if (toggle === null || edge === undefined) return;
   const { plan, journeyName: journey } = toggle;
@@ -48,6 +48,6 @@ export function toggleConnection(session: Session, edgeId: string): void {
       ? [`Add ${connection} to ${journey}`, `Added ${connection} to ${journey}.`]
       : [`Remove ${connection} from ${journey}`, `Removed ${connection} from ${journey}.`];
   if (!session.runOrNotify(label, applyConnectionEdit, plan)) return;
-  const moved = describeMovedJourneys(design, session.store.getState().design, plan.journeyId);
+  const moved = describeMovedJourneys(design, session.getDesign(), plan.journeyId);
   session.notify("info", `${message} ${moved}`.trim(), { label: "Undo", run: session.undo });
 }

@@ -36,7 +36,7 @@ function journeyActions(session: Session): readonly Action[] {
       },
       isOn: isSequenceOpen,
       run: () => {
-        const { design } = session.store.getState();
+        const design = session.getDesign();
         const ids = [...design.journeys.keys()];
         const id = ids.find((each) => each === ui.get(selectedJourneySlice)) ?? numberedJourneyOf(design)?.id ?? ids[0];
         if (isSequenceOpen() || id === undefined) showDiagram(session);
@@ -66,7 +66,7 @@ function journeyActions(session: Session): readonly Action[] {
       disabledReason: (state) =>
         canHighlightJourney(state) || isSequenceOpen() ? null : "Set a request rate and show metrics first.",
       run: () => {
-        const { design } = session.store.getState();
+        const design = session.getDesign();
         const ids = [...design.journeys.keys()];
         const next = ids.indexOf(ui.get(selectedJourneySlice) ?? "") + 1;
         // On the diagram, the last journey is followed by none.

@@ -29,7 +29,7 @@ export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): r
 
 /** Scrolls an item into view and focuses it. For an edge, both ends are revealed. */
 export function revealAndFocusItem(tools: CanvasTools, id: string): void {
-  const edge = tools.session.store.getState().design.edges.get(id);
+  const edge = tools.session.getDesign().edges.get(id);
   const box = boundsOfItems(tools, edge === undefined ? [id] : [edge.source, edge.target]);
   if (box !== null) tools.view.reveal(box);
   tools.canvas.setState({ keyboardEdges: [itemIdAt(document.activeElement) ?? id, id] });

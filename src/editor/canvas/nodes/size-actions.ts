@@ -30,7 +30,7 @@ export function resizeBlocker(session: Session): string | null {
 }
 
 export function resizeLabel(session: Session, id: string): string {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const annotation = design.annotations.get(id);
   return `Resize ${annotation ? annotationLabels[annotation.type] : nodeName(design, id)}`;
 }
@@ -47,7 +47,7 @@ export function resizeByKey({ session, canvas }: CanvasTools, direction: Directi
     session.notify("info", blocker);
     return;
   }
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const id = selectedId(session);
   const { width, height } = required(canvas.getState().boxes.get(id), "the selected item's box");
   const { x, y } = stepOf(direction);

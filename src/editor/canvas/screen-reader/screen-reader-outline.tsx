@@ -42,7 +42,7 @@ export function ScreenReaderOutline() {
   );
   const show = useCallback(
     (id: string) => {
-      const isEdge = session.store.getState().design.edges.has(id);
+      const isEdge = session.getDesign().edges.has(id);
       session.select(isEdge ? [] : [id], isEdge ? withMergedEdges(session, [id]) : []);
       revealAndFocusItem(tools, id);
     },

@@ -52,7 +52,7 @@ export function useSequenceEditor(journeyId: string, layout: SequenceLayout): Se
   if (popup?.key !== undefined && popup.key !== selected?.key) setPopup(null);
 
   const edit: SequenceEditor["edit"] = (label, command, next) => {
-    if (session.store.getState().design !== design) {
+    if (session.getDesign() !== design) {
       session.notify("info", "The design changed in the meantime. Try again.");
       return false;
     }

@@ -32,7 +32,7 @@ export function followExpansion(tools: CanvasTools): () => void {
 
 /** Shows the whole diagram if that's readable, or else the database with its neighbors, or else only the database. */
 export function fitExpansion(tools: CanvasTools, { id, box }: Expansion): void {
-  const { design } = tools.session.store.getState();
+  const design = tools.session.getDesign();
   const { frame, covered } = tools.view.measureOverlays();
   const neighbors = [...edgesTo(design, id), ...edgesFrom(design, id)].flatMap((edge) => [edge.source, edge.target]);
   const boundsIfFits = (ids: readonly string[], minZoom: number): Box | null => {

@@ -35,7 +35,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
     // Merge the initial text into the undo step that added the annotation.
     editId: id,
     onLeave() {
-      const stored = session.store.getState().design.annotations.get(id);
+      const stored = session.getDesign().annotations.get(id);
       const canBeEmpty = type === "note" ? !wasEmpty : type !== "text";
       if (stored !== undefined && (stored.text ?? "") === "" && !canBeEmpty)
         run(`Delete ${annotationLabels[type]}`, removeItems, { ids: [id] });
@@ -68,7 +68,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
         event.currentTarget.blur();
         // Don't focus a note that was deleted for being empty. The next note reuses its ID, so the pending focus
         // request would blur that note's editor.
-        if (session.store.getState().design.annotations.has(id)) focusItem(id);
+        if (session.getDesign().annotations.has(id)) focusItem(id);
       }}
     />
   );

@@ -29,7 +29,7 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
   const input = useRef<HTMLInputElement>(null);
   const typedText = useRef("");
   const [initialName] = useState(name);
-  const [wasNamed] = useState(() => !hasDefaultName(session.store.getState().design, id));
+  const [wasNamed] = useState(() => !hasDefaultName(session.getDesign(), id));
   const label = `Rename ${initialName}`;
   const field = useTextEditing({
     label: `name of ${id}`,
@@ -37,14 +37,14 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
     commit: (text) => run(label, renameKeepingProduct, { id, name: text, oldName: initialName }),
     normalize(text) {
       typedText.current = text;
-      const { design } = session.store.getState();
+      const design = session.getDesign();
       if (text.trim() === "") return defaultNodeName(design, id);
       return planName(design, id, text).name || initialName;
     },
     onLeave() {
       canvas.setState({ renaming: null });
       if (typedText.current === "") return;
-      const { drawn, warnings } = planName(session.store.getState().design, id, typedText.current);
+      const { drawn, warnings } = planName(session.getDesign(), id, typedText.current);
       const hasChanges = drawn.nodes.length + drawn.edges.length + drawn.journeys.length > 0;
       // The name field is still active, so these changes join the rename's undo step.
       if (hasChanges) run(label, upsertRecords, { records: drawn, kinds: kindDirectory });

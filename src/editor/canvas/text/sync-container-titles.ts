@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
 import { textLevelOf } from "../detail-levels.ts";
 
@@ -37,7 +38,7 @@ export function syncContainerTitles(canvas: CanvasStore): () => void {
   };
   updateShifts();
   const stop = canvas.subscribe((state, before) => {
-    if (state.routes === before.routes && state.boxes === before.boxes && state.size === before.size) return;
+    if (!hasChanged(state, before, ["routes", "boxes", "size"])) return;
     clearTimeout(settleTimer);
     settleTimer = setTimeout(updateShifts, settleMs);
   });

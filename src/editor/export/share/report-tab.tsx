@@ -35,7 +35,7 @@ export function ReportTab() {
   const isReadOnly = useIsReadOnly();
   // Snapshot the design so that the diagram doesn't rerender on every keystroke. This tab's fields don't affect the
   // diagram.
-  const [design] = useState(session.store.getState().design);
+  const [design] = useState(session.getDesign());
   const about = useSession((state) => state.design.about);
   const isAnalyzed = useSession((state) => state.report !== null);
   const isFull = useStore(preferences, ({ report }) => report.isFull);

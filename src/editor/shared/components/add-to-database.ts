@@ -44,7 +44,7 @@ export const applyAddition: Command<{ readonly id: string; readonly kind: string
 
 /** Adds a shard or replica to a database and selects it. Returns false if the types don't combine. */
 export function addToDatabase(session: Session, id: string, kind: string): boolean {
-  const addition = databaseAddition(session.store.getState().design.nodes.get(id), kind);
+  const addition = databaseAddition(session.getDesign().nodes.get(id), kind);
   if (addition === null) return false;
   if (session.runOrNotify(addition.label, applyAddition, { id, kind })) session.select([id], []);
   return true;

@@ -52,10 +52,10 @@ export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JS
   );
 }
 
-function addEndpoint({ store, run }: Session, text: string, servedBy = ""): Result<string, string> {
+function addEndpoint({ getDesign, run }: Session, text: string, servedBy = ""): Result<string, string> {
   const parsed = parseEndpoint(text);
   if (!parsed.ok) return parsed;
-  const { design } = store.getState();
+  const design = getDesign();
   const name = endpointName(parsed.value);
   const added: Endpoint = { id: nextId(design, name), ...parsed.value, ...guessEndpointLinks(design, parsed.value) };
   const error = run(`Add ${name}`, setEndpoint, { endpoint: withField(added, "servedBy", nonEmpty(servedBy)) });

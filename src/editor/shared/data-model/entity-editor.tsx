@@ -54,10 +54,10 @@ export function EntityEditor({ store }: { readonly store?: string }): JSX.Elemen
   );
 }
 
-function addEntity({ store: state, run }: Session, text: string, store = ""): Result<string, string> {
+function addEntity({ getDesign, run }: Session, text: string, store = ""): Result<string, string> {
   const parsed = parseEntity(text);
   if (!parsed.ok) return parsed;
-  const added: Entity = { id: nextId(state.getState().design, `entity ${parsed.value.name}`), ...parsed.value };
+  const added: Entity = { id: nextId(getDesign(), `entity ${parsed.value.name}`), ...parsed.value };
   const error = run(`Add ${entityName(added)}`, setEntity, { entity: withField(added, "store", nonEmpty(store)) });
   return error === null ? succeed(entityName(added)) : fail(error);
 }

@@ -18,7 +18,7 @@ import { showDesignSettings, showSettings } from "../show-settings.ts";
 
 /** Reveals the table of an entity, the endpoints, or a journey's steps. Adds it if the canvas doesn't have it. */
 export function showTable(session: Session, source: TableSource): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const existing = [...design.annotations.values()].find(
     ({ shows, of }) => shows === source.shows && (shows !== "entity" || of === source.of),
   );
@@ -58,7 +58,7 @@ export const requestedRecordSlice = defineSlice<string | undefined>(() => undefi
 
 /** Opens the settings that a table shows. */
 export function openTableSource(session: Session, { shows, of = "" }: TableSource): void {
-  if (shows === "steps") showSettings(session, "journeys", legendJourneyOf(session.store.getState().design, of));
+  if (shows === "steps") showSettings(session, "journeys", legendJourneyOf(session.getDesign(), of));
   else showDesignSettings(session, shows === "entity" ? "entities" : "endpoints");
   if (shows === "entity") uiStore(session).set(requestedRecordSlice, of);
 }

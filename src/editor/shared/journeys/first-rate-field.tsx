@@ -60,7 +60,7 @@ export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstR
       setError(parsed.kind === "problem" ? parsed.message : "Enter a rate with a unit, such as 1k/s.");
       return false;
     }
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     const args = { source, total: parsed.value, mix };
     if (!session.runOrNotify(`Set request rate of ${name}`, setMixedRate, args)) return false;
     // The first rate brings the first results, which the client's inspector would cover.

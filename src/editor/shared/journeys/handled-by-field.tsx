@@ -42,7 +42,7 @@ export function HandledByField({ journeyId, isNew = false, isInList = false, hid
   function choose(handlerId: string | null): void {
     field.current?.querySelector("select")?.focus();
     session.runOrNotify(`Set the service of ${name}`, setHandledBy, { journeyId, handlerId });
-    const moved = isInList ? "" : describeMovedJourneys(design, session.store.getState().design, journeyId);
+    const moved = isInList ? "" : describeMovedJourneys(design, session.getDesign(), journeyId);
     if (moved !== "") session.notify("info", moved);
   }
 

@@ -44,7 +44,7 @@ export function offerToUseNewEdge(session: Session, before: Design): void {
 
 /** Adds a journey that starts at a component, and selects it. Returns its ID, or null if the edit is rejected. */
 export function addJourneyFrom(session: Session, source: string): string | null {
-  const id = nextId(session.store.getState().design, "journey");
+  const id = nextId(session.getDesign(), "journey");
   if (!session.runOrNotify("Add journey", addSimilarJourney, { id, source })) return null;
   selectJourney(session, id);
   return id;

@@ -10,7 +10,7 @@ import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
-import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 
 export interface JourneyHighlight {
   readonly journeyId: string;
@@ -20,14 +20,14 @@ export interface JourneyHighlight {
 }
 
 /** The journey that the canvas draws. Each card and connection subscribes only to this derived state. */
-export const journeyHighlightSlice = defineSlice<JourneyHighlight | null>(() => null);
+export const journeyHighlightSlice = defineNullableSlice<JourneyHighlight>();
 
 export function writesOver(highlight: JourneyHighlight | null, edgeId: string): boolean {
   return highlight?.isWrite === true && highlight.path?.edgeIds.has(edgeId) === true;
 }
 
 /** The journey that the current slide presents. In a presentation, it replaces the selected journey. */
-export const slideJourneySlice = defineSlice<string | null>(() => null);
+export const slideJourneySlice = defineNullableSlice<string>();
 
 /** Keeps `journeyHighlightSlice` up to date. Returns a function that stops it. */
 export function syncJourneyHighlight(session: Session): () => void {

@@ -33,7 +33,7 @@ export function RiskFix({ risk, fix, onApplied, children }: RiskFixProps) {
   const isReadOnly = useIsReadOnly();
   const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
   const preview = useMemo(() => {
-    const { design } = session.store.getState();
+    const design = session.getDesign();
     return effect && { assessment: assessFix(design, risk, effect), changes: listMetricChanges(design, risk, effect) };
   }, [session, risk, effect]);
   if (preview?.assessment.outcome === "rejected" || problem !== null) {
@@ -51,7 +51,7 @@ export function RiskFix({ risk, fix, onApplied, children }: RiskFixProps) {
     onApplied();
   }
   function simulateWithFix(): void {
-    const fixed = applyFix(session.store.getState().design, { fix, kinds: kindDirectory });
+    const fixed = applyFix(session.getDesign(), { fix, kinds: kindDirectory });
     if (!fixed.ok) return;
     const recoveryMs = failure === null || effect === null ? 0 : (recoveryMsOf(effect.after, risk) ?? 0);
     simulate(session, failure === null ? [] : [failureAfterFix(failure, fix)], {

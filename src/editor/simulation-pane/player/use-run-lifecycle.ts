@@ -46,7 +46,7 @@ function restartOrStop(session: Session, changed: "design" | "load"): void {
   const playback = playbackCommands(session);
   const { isLive, isPlaying, selectedSpeed } = playback.getState();
   const isAdvancing = isLive ? run.state === "running" : isPlaying;
-  if (isAdvancing && run.config.fixedDesign === undefined && hasTraffic(session.store.getState().design)) {
+  if (isAdvancing && run.config.fixedDesign === undefined && hasTraffic(session.getDesign())) {
     restart(session, run);
     playback.setSpeed(selectedSpeed);
     session.notify("info", `The ${changed} changed, so the simulation restarted.`);
@@ -58,7 +58,7 @@ function restartOrStop(session: Session, changed: "design" | "load"): void {
 }
 
 function restart(session: Session, { config, effects }: SimulationRun): void {
-  const { design } = session.store.getState();
+  const design = session.getDesign();
   const { scenarioId = "", recoveryMs = 0 } = config;
   if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, recoveryMs);
   else simulate(session, pruneWhatIfEffects(design, effects), { recoveryMs });

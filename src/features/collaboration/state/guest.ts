@@ -66,8 +66,7 @@ export interface GuestOptions {
  */
 export function startGuest(options: GuestOptions): Guest {
   const { session, transport, kinds, name, token, canHost } = options;
-  const show =
-    options.show ?? ((design) => session.applyRemoteChange(diffDesigns(session.store.getState().design, design)));
+  const show = options.show ?? ((design) => session.applyRemoteChange(diffDesigns(session.getDesign(), design)));
   const channel = syncChannel(transport);
   let { settled, proposals }: PendingProposals = options.unsettled ?? { settled: 0, proposals: [] };
   const store = createStore<GuestState>(() => ({

@@ -67,7 +67,7 @@ export function startHost(options: HostOptions): Host {
   let revision = 0;
   if (guestRecords.size > 0) session.enableCollaboration(sharedUndo, "");
 
-  const design = () => session.store.getState().design;
+  const design = () => session.getDesign();
   /** The design at the last published revision. */
   let published = design();
   /** Returns true if another tab has taken over editing the design. */

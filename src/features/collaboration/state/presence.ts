@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { Participant, PresenceUpdate } from "#src/features/collaboration/model/messages.ts";
 import type { Roster } from "./host.ts";
@@ -87,10 +88,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
     }),
     roster.subscribe(onRosterChange),
     store.subscribe((now, before) => now.isHidden !== before.isHidden && send()),
-    session.store.subscribe(
-      (now, before) =>
-        (now.selectedNodes !== before.selectedNodes || now.selectedEdges !== before.selectedEdges) && send(),
-    ),
+    session.store.subscribe((now, before) => hasSelectionChanged(now, before) && send()),
   ];
   onRosterChange();
 

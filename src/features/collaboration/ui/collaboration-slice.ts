@@ -1,5 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
-import { defineSlice } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice } from "#src/editor/ui-store/ui-store.ts";
 import type { AccessLevel } from "#src/features/collaboration/model/messages.ts";
 import type { Presence } from "#src/features/collaboration/state/presence.ts";
 import type { Transport } from "#src/features/collaboration/state/transport.ts";
@@ -30,7 +30,7 @@ export interface Inviter {
 }
 
 /** Null outside a shared session. */
-export const collaborationSlice = defineSlice<Collaboration | null>(() => null);
+export const collaborationSlice = defineNullableSlice<Collaboration>();
 
 /** Null if the user can't invite others to this design. */
-export const inviterSlice = defineSlice<Inviter | null>(() => null);
+export const inviterSlice = defineNullableSlice<Inviter>();

@@ -39,7 +39,7 @@ export function ApplyOptionButton({ selection, option, answers }: ApplyOptionBut
       session.notify("problem", error);
       return;
     }
-    const { nodes } = session.store.getState().design;
+    const { nodes } = session.getDesign();
     const added = [...nodes.values()].filter(({ id, parent }) => !design.nodes.has(id) && parent === undefined);
     session.select(existingId === null ? idsOf(added) : [existingId], []);
     reveal?.action.run();

@@ -1,14 +1,14 @@
 import type { Session } from "#src/editor/session/session.ts";
 import { revealAnalysisPane } from "#src/editor/shared/pane-layout.ts";
 import type { GuideIndex, GuidePort } from "#src/editor/ui-store/guide-port.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 export interface GuideView {
   /** The ID of the open page, or null for the table of contents. */
   readonly page: string | null;
 }
 
-export const guideViewSlice = defineSlice<GuideView | null>(() => null);
+export const guideViewSlice = defineNullableSlice<GuideView>();
 
 /** Shows the guide in place of the analysis; null closes it. */
 export function showGuide(session: Session, view: GuideView | null): void {
