@@ -47,7 +47,11 @@ const shorten = (text = ""): string => text.replace(/^over /, "> ").replace(/^bl
 function renderPane(design: Design, report: AnalysisReport, section: ReactElement): Rows {
   const { session, state } = followSession(designWith(), "design");
   const value = {
-    session: { ...session, store: createStore(() => ({ ...state(), design, report, headline: report })) },
+    session: {
+      ...session,
+      getDesign: () => design,
+      store: createStore(() => ({ ...state(), design, report, headline: report })),
+    },
   };
   const html = renderToStaticMarkup(createElement(EditorContext, { value: value as unknown as OpenEditor }, section));
   const entities: Readonly<Record<string, string>> = { "&lt;": "<", "&gt;": ">", "&amp;": "&", "&#x27;": "'" };
