@@ -1,4 +1,5 @@
 import { useEffect } from "react";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import { trustedWorkerUrl } from "#src/editor/workers/client/start-worker.ts";
 import { flushOpenDesign } from "./services.ts";
@@ -42,7 +43,6 @@ export function useOffline(): void {
       offerUpdate();
     }
     // If registration fails, the editor still works online.
-    const timer = setTimeout(() => void register().catch(() => {}), registrationDelayMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => void register().catch(() => {}), registrationDelayMs);
   }, [showToast]);
 }

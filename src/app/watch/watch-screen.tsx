@@ -44,8 +44,8 @@ async function linkDesign(token: string): Promise<string> {
   const { text: _text, ...fields } = file;
   if (file.isText) showTextPane();
   const link = findById(readLinks(), file.id);
-  const stored = link?.isText === file.isText && (await storage.load(link.designId));
-  if (stored && stored.ok && stored.value.summary.trashedAtMs === null) {
+  const stored = link?.isText === file.isText ? await storage.load(link.designId) : null;
+  if (link && stored?.ok && stored.value.summary.trashedAtMs === null) {
     updateLink(file.id, { token });
     return link.designId;
   }

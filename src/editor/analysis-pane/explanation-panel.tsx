@@ -8,7 +8,7 @@ import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { usePaths } from "#src/editor/shared/journeys/use-paths.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { LikelyExplanation } from "./assumptions/likely-explanation.tsx";
@@ -17,7 +17,7 @@ import { PaneDetails } from "./pane-text.tsx";
 
 function useExplanation(metric: MetricReference | null): Explanation | null {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   return useMemo(
     () => (metric === null || report === null ? null : explainMetric({ design, report, catalog }, metric)),
     [design, report, metric],

@@ -4,6 +4,7 @@ import { type AnalysisSection, pageTitle } from "#src/editor/session/pane-pages.
 import { expandedSectionsSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import styles from "./pane-section.module.css";
 
 interface PaneSectionProps {
@@ -33,14 +34,13 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
     uiStore(session).set(expandedSectionsSlice, { ...uiStore(session).get(expandedSectionsSlice), [id]: true });
     // Wait for the expanded content, which determines how far the tab can scroll, and for a closing dialog to restore
     // focus.
-    const frame = requestAnimationFrame(() => {
+    return onNextFrame(() => {
       handledRequests.add(request);
       if (!section.current?.contains(document.activeElement)) {
         section.current?.querySelector("h3")?.focus({ preventScroll: true });
       }
       section.current?.scrollIntoView({ block: "start" });
     });
-    return () => cancelAnimationFrame(frame);
   }, [session, id, request]);
   const toggle = () =>
     uiStore(session).set(expandedSectionsSlice, { ...uiStore(session).get(expandedSectionsSlice), [id]: !isExpanded });

@@ -2,6 +2,7 @@ import { TriangleAlert } from "lucide-react";
 import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } from "react";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { PanePage } from "#src/editor/session/pane-pages.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
@@ -72,6 +73,6 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
 
 /** Every bar spans 0.1× to 10× of its value on a log scale, so a wider band always means less certainty. */
 function bandOf(spread: readonly number[]): CSSProperties {
-  const [from, to] = spread.map((ratio) => `${50 + 50 * Math.log10(Math.min(10, Math.max(0.1, ratio)))}%`);
+  const [from, to] = spread.map((ratio) => `${50 + 50 * Math.log10(clamp(ratio, 0.1, 10))}%`);
   return { "--from": from, "--to": to } as CSSProperties;
 }

@@ -1,7 +1,7 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Design } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, offsetBetween, translate } from "#src/core/design/geometry/box.ts";
 import { isLocked } from "#src/core/design/queries.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { outermost } from "./containers.ts";
@@ -33,8 +33,9 @@ export function moveFrameContents(
   const before = findById(nodes, lead?.id)?.position;
   const to = lead?.position;
   if (contentIds.length === 0 || to === undefined || before === undefined) return [];
-  return nodes.flatMap(({ id, position: { x, y } }): NodeChange<FlowNode>[] => {
+  const offset = offsetBetween(before, to);
+  return nodes.flatMap(({ id, position }): NodeChange<FlowNode>[] => {
     if (!contentIds.includes(id) || moves.some((move) => move.id === id)) return [];
-    return [{ type: "position", id, position: { x: x + to.x - before.x, y: y + to.y - before.y }, dragging: true }];
+    return [{ type: "position", id, position: translate(position, offset), dragging: true }];
   });
 }

@@ -20,6 +20,7 @@ import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { closeSettings, resumeInspector } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { ReparentFlash } from "./arrange/reparent-flash.tsx";
@@ -235,7 +236,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       onNodeDoubleClick: (event: MouseEvent, { id, type, data }: FlowNode) => {
         if (session.store.getState().saveState.state === "read-only") return;
         // When zoomed out, the whole title is near the border.
-        const isOnTitle = event.target instanceof Element && event.target.closest("[data-group-title]") !== null;
+        const isOnTitle = isWithin(event.target, "[data-group-title]");
         if (
           type === "container" &&
           !isOnTitle &&
@@ -271,7 +272,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       },
       onNodeClick: (event: MouseEvent, { id }: FlowNode) => {
         if (applyToolAt(tools, view.toCanvas(clientPoint(event)), event.shiftKey) || extendsSelection(event)) return;
-        if (event.target instanceof Element && event.target.closest("button") !== null) return;
+        if (isWithin(event.target, "button")) return;
         resumeInspector(session);
         // React Flow ignores a click on an item that is already selected.
         const { selectedNodes, selectedEdges } = session.store.getState();

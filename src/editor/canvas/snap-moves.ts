@@ -1,7 +1,6 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { offsetBetween, translate } from "#src/core/design/geometry/box.ts";
+import { type Box, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { align, type Guide } from "./alignment.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
@@ -31,7 +30,7 @@ export function snapMoves(
   if (first?.position === undefined || node === undefined || box === undefined)
     return { changes, guides: currentGuides };
   const parent = boxes.get(node.parentId ?? "");
-  const proposed = { ...box, x: first.position.x + (parent?.x ?? 0), y: first.position.y + (parent?.y ?? 0) };
+  const proposed = { ...box, ...translate(first.position, parent ?? zeroPoint) };
   const others = nodes.flatMap(({ id, type }) => {
     const other = type === node.type && isStationary(id) ? boxes.get(id) : undefined;
     const isNear =

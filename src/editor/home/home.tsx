@@ -12,6 +12,7 @@ import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
@@ -231,7 +232,7 @@ function useShortcut(shortcut: string, onTrigger: () => void): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || matchShortcut(event, [shortcut]) === null) return;
-      const isTyping = event.target instanceof Element && event.target.closest("input, [role=dialog], dialog") !== null;
+      const isTyping = isWithin(event.target, "input, [role=dialog], dialog");
       if (isTyping && !event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
       trigger();

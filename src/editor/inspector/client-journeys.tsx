@@ -1,4 +1,5 @@
 import { Plus } from "lucide-react";
+import { recordName } from "#src/core/design/names.ts";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
 import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField } from "#src/editor/shared/journeys/journey-fields.tsx";
@@ -30,7 +31,7 @@ export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
         {journeys.map((journey) => (
           <li key={journey.id}>
             <button type="button" className={styles["link"]} translate="no" onClick={() => open(journey.id)}>
-              {journey.name ?? journey.id}
+              {recordName(journey)}
             </button>
             <JourneyRateField journey={journey} />
           </li>

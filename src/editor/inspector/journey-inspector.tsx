@@ -6,6 +6,7 @@ import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
@@ -65,7 +66,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
           <SelectField
             label="Source"
             value={journey.source}
-            options={sources.map((node) => ({ value: node.id, label: node.name ?? node.id }))}
+            options={sources.map((node) => ({ value: node.id, label: recordName(node) }))}
             onChange={(source) => change("source", { source })}
           />
         </FieldRow>

@@ -85,7 +85,7 @@ function LogoField({ node, kind }: Omit<NodeProps, "design">): JSX.Element | nul
         options={[{ value: "", label: "None" }, ...products.map((value) => ({ value, label: value }))]}
         disabled={isNamed}
         onChange={(product) =>
-          run(`Set logo of ${node.name ?? node.id}`, setProduct, { id: node.id, product: product || null })
+          run(`Set logo of ${recordName(node)}`, setProduct, { id: node.id, product: product || null })
         }
       />
     </FieldRow>

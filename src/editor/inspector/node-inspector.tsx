@@ -10,7 +10,8 @@ import { isShape } from "#src/core/design/style/shapes.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { AllSettings } from "./all-settings.tsx";
 import { AnalysisErrors } from "./analysis-errors.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
@@ -38,10 +39,10 @@ export function NodeInspector(props: NodeProps): JSX.Element {
 /** Shows a component's status, fixes, capacity, and product, and then its collapsed details. */
 function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;
   const [names, onFocusChange] = useMainSettings(kind, analyzed.settings);
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const form = { ...nodeSettingsForm(session, analyzed, kind, { design, report }), onFocusChange };
   const name = nodeName(design, node.id);
   const answer = useRef<HTMLDivElement>(null);
@@ -62,7 +63,7 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       </div>
       <FactValues id={node.id} kind={kind} />
       <div
-        onPointerDown={({ target }) => target instanceof Element && target.closest("button") && holdAnswerHeight(true)}
+        onPointerDown={({ target }) => isWithin(target, "button") && holdAnswerHeight(true)}
         onPointerLeave={() => holdAnswerHeight(false)}
       >
         <CapacityInputs design={design} node={analyzed} kind={kind} form={form} names={names} />

@@ -1,6 +1,7 @@
 import { type JSX, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
@@ -17,7 +18,7 @@ export function NodeList({ nodes }: { readonly nodes: readonly DesignNode[] }): 
         <li key={node.id}>
           <button type="button" onClick={() => session.select([node.id], [])}>
             <ComponentTile kind={node.kind} node={node} size={20} />
-            <span>{node.name ?? node.id}</span>
+            <span>{recordName(node)}</span>
             <span className={styles["quiet"]}>{catalog.get(node.kind)?.title}</span>
           </button>
         </li>

@@ -4,13 +4,13 @@ import { describeUtilization, loadStateOf } from "#src/core/metrics/text/utiliza
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import styles from "./node-usage.module.css";
 
 export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null {
   const design = useDesign();
-  const report = useSession((state) => state.headline);
+  const report = useHeadline();
   const row = findById(withReplicaLoads(report?.nodes ?? []), id);
   if (report === null || row === undefined) return null;
   const state = loadStateOf(row);

@@ -8,14 +8,14 @@ import type { CostLine } from "#src/core/results/cost-report.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatMultiple, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { InspectorGroup } from "./inspector-group.tsx";
 import styles from "./node-usage.module.css";
 
 /** Like the card, it describes a database's primaries or its replicas, whichever are busier. */
 export function NodeResources({ id }: { readonly id: string }): JSX.Element | null {
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const design = useDesign();
   const card = useSession(({ nodeMetrics }) => nodeMetrics.get(id));
   const rows = report?.nodes.filter((each) => ownerId(each.id) === id) ?? [];
@@ -59,7 +59,7 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
 
 /** Shows a component's monthly cost as arithmetic, including its replicas. */
 export function NodeBill({ id, name }: { readonly id: string; readonly name: string }): JSX.Element | null {
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const lines =
     report?.cost.lines.filter((line) => line.of === "node" && ownerId(line.id) === id && line.quantity !== 0) ?? [];
   if (report === null || lines.length === 0) return null;

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from "react";
 import type { MachineChoice } from "#src/core/component-api/deployment/with-machine.ts";
 import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 /** Canceling a batch would restart the worker, so batches are small and run to their end. */
 const batchSize = 3;
@@ -17,7 +17,7 @@ export function useMachineOutcomes(
   const session = useSessionCommands();
   const { result, progress, failure } = useSession((state) => state.machines);
   const revision = useSession((state) => state.modelRevision);
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const whatIfEffects = useSession((state) => state.whatIfEffects);
   const isRedacted = useSession((state) => state.redaction !== null);
   const isEditing = useSession((state) => state.isEditing);

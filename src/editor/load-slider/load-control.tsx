@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { totalUserCount } from "#src/core/compile/journey-rates.ts";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
 import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -13,7 +13,7 @@ import {
   scalingRequestSlice,
 } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/fields/field-store.ts";
@@ -44,7 +44,7 @@ export function LoadControl(): ReactNode {
   const control = useRef<HTMLDivElement>(null);
   const keep = useAction("keep-load");
   const peakRate = useSession(selectPeakRate);
-  const sessionLoad = useSession((state) => state.load);
+  const sessionLoad = useLoad();
   const maxLoad = useSession(({ headline }) => headline && maxLoadOf(headline));
   const scaling = useUi(scalingPlanSlice);
   const planLoad = useUi(scalingRequestSlice, (request) => request?.load);
@@ -101,9 +101,10 @@ export function LoadControl(): ReactNode {
         value={load}
         round={plan === null ? snapToRoundRate : roundToTwoDigits}
         nextValue={nextLogValue}
-        valueText={[`${formatRate(load)} requests per second`, isOver && "above max throughput", stepTitle]
-          .filter(Boolean)
-          .join(", ")}
+        valueText={joinNonEmpty(
+          [`${formatRate(load)} requests per second`, isOver && "above max throughput", stepTitle],
+          ", ",
+        )}
         onChange={preview}
       >
         {limit === null ? null : <span className={styles["beyond"]} style={{ left: percent(limit) }} />}

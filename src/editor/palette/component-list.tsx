@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { type ComponentEntry, searchComponents } from "#src/core/component-api/component-search.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
@@ -49,8 +50,7 @@ export function ComponentList({ onClose, onDrop }: ComponentListProps): ReactEle
       const stops = [...(root.current?.querySelectorAll<HTMLElement>("input, [data-entry]") ?? [])];
       stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
     } else return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
   }
 
   const renderEntries = (entries: readonly ComponentEntry[]) => (

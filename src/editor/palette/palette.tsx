@@ -19,6 +19,7 @@ import {
   usePaneLayout,
 } from "#src/editor/shared/pane-layout.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { ComponentList } from "./component-list.tsx";
 import styles from "./palette.module.css";
@@ -158,7 +159,7 @@ function VerticalToolbar(props: ComponentProps<"div">): ReactElement {
 }
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
-  if (event.metaKey || event.ctrlKey || event.altKey || event.shiftKey) return;
+  if (hasShortcutModifier(event) || event.shiftKey) return;
   const buttons = [...event.currentTarget.querySelectorAll("button")];
   const index = buttons.findIndex((button) => button.matches(":focus"));
   const indexByKey: Readonly<Record<string, number>> = {

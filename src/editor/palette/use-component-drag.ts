@@ -5,6 +5,7 @@ import { distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { type ComponentDropTarget, componentDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 
 export type ComponentDragProps = Pick<ComponentProps<"button">, "ref" | "onPointerDown" | "onClickCapture">;
 
@@ -109,8 +110,7 @@ function startDrag(down: PointerEvent, { button, choice, target, onDrop }: DragO
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key !== "Escape" || drag.phase === "pressed") return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     cancel();
   }
 

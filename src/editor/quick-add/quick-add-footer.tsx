@@ -1,9 +1,11 @@
 import { useEffect, useState } from "react";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
 import styles from "./quick-add.module.css";
@@ -63,7 +65,7 @@ export function QuickAddFooter({ plan, canComplete, onApplyFix }: QuickAddFooter
           <Kbd keys="Esc" /> close and save draft
         </span>
       </span>
-      <DebouncedAnnouncement text={[summary, warning?.text ?? ""].filter((sentence) => sentence !== "").join(". ")} />
+      <DebouncedAnnouncement text={joinNonEmpty([summary, warning?.text], ". ")} />
     </div>
   );
 }
@@ -81,13 +83,6 @@ const announceDelayMs = 500;
 
 function DebouncedAnnouncement({ text }: { readonly text: string }) {
   const [announced, setAnnounced] = useState("");
-  useEffect(() => {
-    const timer = setTimeout(() => setAnnounced(text), announceDelayMs);
-    return () => clearTimeout(timer);
-  }, [text]);
-  return (
-    <VisuallyHidden>
-      <span role="status">{announced}</span>
-    </VisuallyHidden>
-  );
+  useEffect(() => startTimer(() => setAnnounced(text), announceDelayMs), [text]);
+  return <HiddenStatus>{announced}</HiddenStatus>;
 }

@@ -10,7 +10,8 @@ import {
 } from "react";
 import { flushSync } from "react-dom";
 import { kindDirectory } from "#library/catalog.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
@@ -28,6 +29,7 @@ import {
   useSessionCommands,
 } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { consumeEvent, hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { endsInJourneyBlock } from "#src/io/text-syntax/parse-journey-header.ts";
@@ -81,7 +83,7 @@ function QuickAddInput() {
   }, [isOpen]);
   const isAided = aids !== undefined && preview !== null && text === draft;
   const suggestions = useMemo(
-    () => (isAided ? aids.completeAt(draft, caret, design) : []),
+    () => (isAided ? aids.suggestAt(draft, caret, design) : []),
     [isAided, aids, draft, caret, design],
   );
   const [first] = suggestions;
@@ -153,7 +155,7 @@ function QuickAddInput() {
   function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {
     if (isComposing(event)) return;
     const { selectionStart, selectionEnd } = event.currentTarget;
-    const isPlain = !event.shiftKey && !event.ctrlKey && !event.metaKey && !event.altKey;
+    const isPlain = !event.shiftKey && !hasShortcutModifier(event);
     const handleKey = (): boolean => {
       if (event.key === "Escape") {
         event.currentTarget.blur();
@@ -178,8 +180,7 @@ function QuickAddInput() {
       return entry !== null;
     };
     if (!handleKey()) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
   }
 
   // Align the suggestion list with the word that it completes.
@@ -298,10 +299,7 @@ function useQuickAddActions(open: (text: string | null) => void): void {
           [...selectedNodes].some((id) => design.nodes.has(id)) ? null : "Select a component first.",
         run: () => {
           const { design, selectedNodes } = store.getState();
-          const names = [...selectedNodes].flatMap((id) => {
-            const node = design.nodes.get(id);
-            return node === undefined ? [] : [quotedIfNeeded(node.name ?? id)];
-          });
+          const names = lookUpAll(design.nodes, [...selectedNodes]).map((node) => quotedIfNeeded(recordName(node)));
           latest.current(`${names.join(", ")} -> `);
         },
       },

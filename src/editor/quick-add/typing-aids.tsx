@@ -1,14 +1,21 @@
 // Completion and highlighting load when quick add first opens.
+
+import type { Design } from "#src/core/design/document.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
-import type { Completion } from "#src/editor/shared/text-syntax/complete-at.ts";
+import { type Completion, completeAt } from "#src/editor/shared/text-syntax/complete-at.ts";
 import { highlight } from "#src/editor/shared/text-syntax/highlight.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import styles from "./quick-add.module.css";
 import type { QuickAddPreview } from "./quick-add-preview.ts";
 
-export { completeAt } from "#src/editor/shared/text-syntax/complete-at.ts";
+/** The list is short so that it doesn't cover the diagram. */
+const maxSuggestions = 3;
+
+export function suggestAt(text: string, caret: number, design: Design): readonly Completion[] {
+  return completeAt(text, caret, design).filter(({ kind }, index) => index < maxSuggestions || kind === plainKind);
+}
 
 /** Colors the syntax, and underlines existing components and warnings. */
 export function HighlightedText({ text, preview }: { readonly text: string; readonly preview: QuickAddPreview }) {
@@ -24,9 +31,6 @@ export function HighlightedText({ text, preview }: { readonly text: string; read
   ));
 }
 
-/** The list is short so that it doesn't cover the diagram. */
-const maxSuggestions = 3;
-
 interface SuggestionListProps {
   readonly choices: readonly Completion[];
   readonly onSelect: (choice: Completion) => void;
@@ -37,10 +41,9 @@ interface SuggestionListProps {
  * field.
  */
 export function SuggestionList({ choices, onSelect }: SuggestionListProps) {
-  const shown = choices.filter(({ kind }, index) => index < maxSuggestions || kind === plainKind);
   return (
     <ul className={styles["suggestions"]} aria-label="Suggestions">
-      {shown.map((choice, index) => (
+      {choices.map((choice, index) => (
         <li key={choice.title}>
           <button
             type="button"

@@ -1,6 +1,7 @@
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { expandSelection } from "#src/core/design/fragment.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -25,5 +26,5 @@ export function describeItems(design: Design, ids: Iterable<string>): string {
     if (edge !== undefined && !all.has(edge.source) && !all.has(edge.target)) count("connection");
   }
   const phrases = [...counts].map(([noun, total]) => formatQuantity(total, noun));
-  return joinWithAnd(group === undefined ? phrases : [group.name ?? group.id, ...phrases]);
+  return joinWithAnd(group === undefined ? phrases : [recordName(group), ...phrases]);
 }

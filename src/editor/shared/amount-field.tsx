@@ -39,7 +39,7 @@ export function AmountField({ field, value, placeholder, hasStepper = false, byt
       {...(minimum === undefined ? {} : { min: display(minimum) })}
       {...(maximum === undefined ? {} : { max: display(maximum) })}
       {...(typeof defaultValue === "number" ? { stepFrom: display(defaultValue) } : {})}
-      {...(larger === null ? {} : { hint: `Equals ${larger}.` })}
+      hint={larger === null ? undefined : `Equals ${larger}.`}
       onCommit={(amount) => onWrite(toFileUnit(amount * scale, fileUnit))}
       onClear={() => onWrite(undefined)}
     />

@@ -5,6 +5,7 @@ import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import styles from "./shell.module.css";
 
 /**
@@ -28,8 +29,7 @@ export function Dock({ children }: { readonly children: ReactNode }) {
       data-unfolded={isExpanded ? "" : undefined}
       onKeyDown={(event) => {
         if (!isExpanded || event.key !== "Escape" || event.defaultPrevented) return;
-        event.preventDefault();
-        event.stopPropagation();
+        consumeEvent(event);
         setExpanded(false);
         button.current?.focus();
       }}

@@ -3,7 +3,7 @@ import type { SaveState } from "#src/editor/session/session.ts";
 import { fileStatusSlice } from "#src/editor/ui-store/file-status.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./top-bar.module.css";
 
 const timeOfDay = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", second: "2-digit" });
@@ -58,9 +58,7 @@ export function SaveIndicator() {
       >
         {formatSaveState(saveState)}
       </span>
-      <VisuallyHidden>
-        <span role="status">{hasProblem ? formatSaveState(saveState) : ""}</span>
-      </VisuallyHidden>
+      <HiddenStatus>{hasProblem ? formatSaveState(saveState) : ""}</HiddenStatus>
     </>
   );
 }

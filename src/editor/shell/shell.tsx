@@ -25,6 +25,7 @@ import { textPaneToggle } from "#src/editor/ui-store/text-pane-state.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
@@ -82,7 +83,6 @@ export function Shell(props: ShellProps) {
   const isSequenceOpen = useUi(isSequenceOpenSlice);
   const canCollapsePane = paneName === undefined;
   const isRightShown = !layout.isRightFolded || !canCollapsePane;
-  const retryOnChange = useRetryOnChange();
   const playerSlot = useRefitForPlayer();
   useAutoOpenPane(canCollapsePane);
   useShellActions({
@@ -109,11 +109,7 @@ export function Shell(props: ShellProps) {
       <TopBar
         onHome={onHome}
         onSearch={() => setDialog("search")}
-        tools={
-          <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The toolbar">
-            {tools}
-          </ErrorBoundary>
-        }
+        tools={<Area name="The toolbar">{tools}</Area>}
         people={props.people}
       />
       {props.bar}
@@ -129,30 +125,22 @@ export function Shell(props: ShellProps) {
           data-palette={palette === null || layout.isLeftFolded ? undefined : ""}
         >
           <div className={styles["palette"]} data-region="palette">
-            <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The component palette">
-              {palette}
-            </ErrorBoundary>
+            <Area name="The component palette">{palette}</Area>
           </div>
           <div className={styles["banners"]} data-banners="lines">
             {notices}
             <SessionBanners />
           </div>
           <div className={styles["region"]} data-region="canvas">
-            <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The canvas">
-              {canvas}
-            </ErrorBoundary>
+            <Area name="The canvas">{canvas}</Area>
           </div>
           <Dock>
             <div className={styles["selection"]} data-slot="selection" />
             <div className={styles["quickAdd"]}>
-              <ErrorBoundary subscribeToRetry={retryOnChange} areaName="Quick add">
-                {quickAdd}
-              </ErrorBoundary>
+              <Area name="Quick add">{quickAdd}</Area>
             </div>
             <div ref={playerSlot} className={styles["loadSlider"]} data-region="dial">
-              <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The load slider">
-                {loadSlider}
-              </ErrorBoundary>
+              <Area name="The load slider">{loadSlider}</Area>
             </div>
             {isTouchScreen ? touchBar : null}
           </Dock>
@@ -178,9 +166,7 @@ export function Shell(props: ShellProps) {
             />
           ) : null}
           <div className={styles["region"]} data-region="pane">
-            <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The analysis pane">
-              {pane}
-            </ErrorBoundary>
+            <Area name="The analysis pane">{pane}</Area>
           </div>
         </ResizablePane>
       </div>
@@ -191,15 +177,17 @@ export function Shell(props: ShellProps) {
   );
 }
 
-/** Returns a subscribe function that lets error boundaries retry after the design or its analysis changes. */
-function useRetryOnChange(): (retry: () => void) => () => void {
+/** Confines a render error to one area, which tries again after the design or its analysis changes. */
+function Area({ name, children }: { readonly name: string; readonly children: ReactNode }): ReactNode {
   const { store } = useSessionCommands();
-  return useCallback(
-    (retry) =>
-      store.subscribe((now, before) => {
-        if (hasChanged(now, before, ["design", "report"])) retry();
-      }),
-    [store],
+  const retryOnChange = (retry: () => void) =>
+    store.subscribe((now, before) => {
+      if (hasChanged(now, before, ["design", "report"])) retry();
+    });
+  return (
+    <ErrorBoundary areaName={name} subscribeToRetry={retryOnChange}>
+      {children}
+    </ErrorBoundary>
   );
 }
 
@@ -273,8 +261,7 @@ function usePaneOverlay(isShown: boolean): boolean {
       const isPopupOpen =
         document.querySelector("dialog[open], [role=menu], [data-radix-popper-content-wrapper]") !== null;
       if (event.key !== "Escape" || event.defaultPrevented || isPopupOpen) return;
-      event.preventDefault();
-      event.stopPropagation();
+      consumeEvent(event);
       changePaneLayout({ isRightFolded: true });
     };
     // Use the capture phase to run before the canvas, where Escape clears the selection.

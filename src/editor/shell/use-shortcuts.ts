@@ -4,6 +4,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
 import { needsDiagram } from "./diagram-actions.ts";
@@ -31,7 +32,7 @@ export function useShortcuts(): void {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || isComposing(event)) return;
       const found = findAction(actionStore.getState().actions, event, session.store.getState());
-      if (found === null || document.querySelector("dialog[open]") !== null) return;
+      if (found === null || isDialogOpen()) return;
       const { action, shortcut } = found;
       if (isTextInput(event.composedPath()[0]) && !globalShortcuts.has(shortcut)) return;
       if (handlesOwnKeys(event.target) && typesCharacter(shortcut) && shortcut !== "?") return;

@@ -1,6 +1,8 @@
 import { createContext, useContext, useLayoutEffect } from "react";
 import { useStore } from "zustand";
 import type { Design } from "#src/core/design/document.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import type { Action, ActionRegistry, RegisteredAction } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
@@ -31,6 +33,18 @@ export function useSession<Selected>(selector: (state: SessionState) => Selected
 
 export function useDesign(): Design {
   return useSession((state) => state.design);
+}
+
+export function useReport(): AnalysisReport | null {
+  return useSession((state) => state.report);
+}
+
+export function useHeadline(): HeadlineReport | null {
+  return useSession((state) => state.headline);
+}
+
+export function useLoad(): number {
+  return useSession((state) => state.load);
 }
 
 /** True once the first analysis has a report or an error. Preloading waits for it, so that the metrics appear sooner. */

@@ -10,6 +10,7 @@ import {
   useState,
 } from "react";
 import { classNames } from "./class-names.ts";
+import { consumeEvent, hasShortcutModifier } from "./dom-events.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import { formatShortcut } from "./kbd.tsx";
 import styles from "./menu.module.css";
@@ -195,7 +196,7 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
   }, [query]);
 
   function handleKeyDown(event: KeyboardEvent): void {
-    if (isComposing(event) || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isComposing(event) || hasShortcutModifier(event)) return;
     if (isSearchable) search(event);
     else selectByLetter(event);
   }
@@ -208,8 +209,7 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
       (other) => "letter" in other && other.letter !== undefined && (isEnterWithoutFocus || other.letter === letter),
     );
     if (entry === undefined || !("onSelect" in entry)) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     onClose();
     entry.onSelect();
   }
@@ -217,8 +217,7 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
   function search(event: KeyboardEvent): void {
     const isLetter = event.key.length === 1 && (event.key !== " " || query !== "");
     if (!isLetter && (event.key !== "Backspace" || query === "")) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     setQuery(isLetter ? query + event.key : query.slice(0, -1));
   }
 

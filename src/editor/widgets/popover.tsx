@@ -35,7 +35,7 @@ export function Popover({
 }: PopoverProps) {
   const container = usePortalContainer();
   return (
-    <Primitive.Root modal={false} {...definedFields({ open })} {...definedFields({ onOpenChange })}>
+    <Primitive.Root modal={false} {...definedFields({ open, onOpenChange })}>
       {trigger === undefined ? null : <Primitive.Trigger asChild>{trigger}</Primitive.Trigger>}
       {anchor === undefined ? null : <Primitive.Anchor asChild>{anchor}</Primitive.Anchor>}
       <Primitive.Portal container={container}>

@@ -3,6 +3,7 @@ import { formatPercent } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { classNames } from "./class-names.ts";
 import styles from "./progress-bar.module.css";
+import { startTimer } from "./schedule.ts";
 
 interface ProgressBarProps {
   readonly label: string;
@@ -14,10 +15,7 @@ interface ProgressBarProps {
 
 export function ProgressBar({ label, value, delayMs = 150 }: ProgressBarProps) {
   const [isVisible, setVisible] = useState(delayMs === 0);
-  useEffect(() => {
-    const timer = setTimeout(() => setVisible(true), delayMs);
-    return () => clearTimeout(timer);
-  }, [delayMs]);
+  useEffect(() => startTimer(() => setVisible(true), delayMs), [delayMs]);
   if (!isVisible) return null;
   const fraction = value === null ? null : clamp(value, 0, 1);
   return (

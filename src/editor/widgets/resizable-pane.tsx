@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, useState } from "react";
 import { clamp } from "#src/core/util/numbers.ts";
 import { classNames } from "./class-names.ts";
+import { consumeEvent } from "./dom-events.ts";
 import styles from "./resizable-pane.module.css";
 
 interface ResizablePaneProps {
@@ -70,8 +71,7 @@ export function ResizablePane({
     else if (event.key === "End") next = max;
     else if (event.key === "Enter" && onCollapsedChange !== undefined) onCollapsedChange(!collapsed);
     else return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     if (next === null) return;
     if (collapsed) onCollapsedChange?.(false);
     if (next !== size) onSizeCommit(next);

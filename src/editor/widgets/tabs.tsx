@@ -1,6 +1,7 @@
 import { Tabs as Primitive } from "radix-ui";
 import { type ReactNode, useEffect, useRef } from "react";
 import { findById } from "#src/core/util/collections.ts";
+import { onNextFrame } from "./schedule.ts";
 import styles from "./tabs.module.css";
 
 interface Tab<Id> {
@@ -26,12 +27,11 @@ export function Tabs<Id extends string>({ label, tabs, value, onChange, progress
   // A link to another tab unmounts with its panel and loses focus, so move focus to the new tab.
   // biome-ignore lint/correctness/useExhaustiveDependencies: Only a change of tab unmounts a panel.
   useEffect(() => {
-    const frame = requestAnimationFrame(() => {
+    return onNextFrame(() => {
       if (focusedInPanel.current?.isConnected === false && document.activeElement === document.body) {
         list.current?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus();
       }
     });
-    return () => cancelAnimationFrame(frame);
   }, [value]);
   const choose = (chosen: string) => {
     const tab = findById(tabs, chosen);

@@ -1,6 +1,7 @@
 import { TriangleAlert, X } from "lucide-react";
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useRef, useState } from "react";
 import { isolateRtl } from "./isolate-rtl.tsx";
+import { startTimer } from "./schedule.ts";
 import styles from "./toast.module.css";
 
 export interface ToastMessage {
@@ -60,8 +61,7 @@ function Toast({ toast, onDismiss }: { readonly toast: ActiveToast; readonly onD
   const durationMs = durationOf(toast);
   useEffect(() => {
     if (isPaused || !Number.isFinite(durationMs)) return;
-    const timer = setTimeout(() => onDismiss(toast.id), durationMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => onDismiss(toast.id), durationMs);
   }, [isPaused, durationMs, onDismiss, toast.id]);
   const { onAction } = toast;
   return (

@@ -1,4 +1,5 @@
 import { withoutImages } from "#src/core/design/images.ts";
+import { addListener } from "#src/core/util/listeners.ts";
 import type {
   AnalysisEngine,
   AnalysisRequest,
@@ -116,8 +117,7 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
       sendLoadIfChanged();
     },
     onResponse(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
+      return addListener(listeners, listener);
     },
     dispose() {
       isDisposed = true;

@@ -14,7 +14,7 @@ import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
 import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
@@ -28,7 +28,7 @@ const mainGroupCount = 2;
 /** Shows the requirements, the estimates derived from them, and how the design compares. */
 export function CapacityEstimate() {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const groups = useMemo(
     () => computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report)),
     [design, report],

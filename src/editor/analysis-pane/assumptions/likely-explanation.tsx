@@ -3,7 +3,7 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../explanation-panel.module.css";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { useLikelyRanges } from "./use-likely-ranges.ts";
@@ -12,7 +12,7 @@ import { useLikelyRanges } from "./use-likely-ranges.ts";
 export function LikelyExplanation({ metric }: { readonly metric: MetricReference }): ReactElement | null {
   const session = useSessionCommands();
   const design = useDesign();
-  const headline = useSession((state) => state.headline);
+  const headline = useHeadline();
   const likely = useLikelyRanges();
   if (headline === null) return null;
   const tiles = headlineTiles(design, headline, metric.of === "journey" ? metric.id : null);

@@ -13,7 +13,7 @@ import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useReport, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -30,7 +30,7 @@ import { PriceForm } from "./price-form.tsx";
 /** Breaks down the monthly cost at the current load by component, journey, and resource. */
 export function CostTab() {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   if (report === null || report.cost.lines.length === 0) {
     return (
       <EmptyState title={report === null ? "No results yet" : "No costs yet"}>

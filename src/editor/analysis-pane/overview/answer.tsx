@@ -5,7 +5,7 @@ import { type LeadSentence, leadSentence } from "#src/core/metrics/text/lead-sen
 import type { SessionState } from "#src/editor/session/session.ts";
 import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
 import { useShownRun } from "#src/editor/shared/simulate.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import styles from "./answer.module.css";
@@ -43,7 +43,7 @@ export function describeMissingReport({ design, analysisProblems, analysisFailur
 
 function useLeadSentence(): LeadSentence {
   const design = useDesign();
-  const headline = useSession((state) => state.headline);
+  const headline = useHeadline();
   const reason = useSession(describeMissingReport);
   const [lastLimit, setLastLimit] = useState<string | null>(null);
   if (headline === null) return plain(`${reason}.`);

@@ -9,7 +9,7 @@ import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSession } from "#src/editor/ui-store/use-session.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { Tile, TileGrid } from "../tile.tsx";
 import { describeMissingReport } from "./answer.tsx";
@@ -30,7 +30,7 @@ export function MetricTiles() {
 
 function useTiles(likely: LikelyRanges | null): Tiles {
   const design = useDesign();
-  const headline = useSession((state) => state.headline);
+  const headline = useHeadline();
   const reason = useSession(describeMissingReport);
   const journeyId = useUi(selectedJourneySlice);
   const live = useUi(playbackSlice, (state) => state.live);

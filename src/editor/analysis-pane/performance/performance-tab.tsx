@@ -6,7 +6,7 @@ import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button
 import { showCapacityPlan } from "#src/editor/ui-store/open-question.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
@@ -23,7 +23,7 @@ export function PerformanceTab() {
   const session = useSessionCommands();
   const { traces } = usePaneSlots();
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const hasProblems = useSession((state) => state.analysisProblems.length > 0);
   const selectedId = useUi(selectedJourneySlice);
   if (!hasTraffic(design)) {

@@ -6,7 +6,13 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { revealedSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useDesign,
+  useHeadline,
+  useIsReadOnly,
+  useLoad,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -32,8 +38,8 @@ export function AnswerForm({ question, isCurrent, canConfirm, onConfirm, onSkip 
   const session = useSessionCommands();
   const design = useDesign();
   const isReadOnly = useIsReadOnly();
-  const load = useSession((state) => state.load);
-  const headline = useSession((state) => state.headline);
+  const load = useLoad();
+  const headline = useHeadline();
   const [chosen, setChosen] = useState(0);
   const [typed, setTyped] = useState("");
   const [error, setError] = useState<string>();

@@ -1,6 +1,6 @@
 import { currentResult } from "#src/editor/session/background-analyses.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { useRankedInputs } from "../assumptions/use-likely-ranges.ts";
 import { newRound, type Progress, progressOf, type Round } from "./question-round.ts";
 
@@ -12,7 +12,7 @@ interface Questions extends Progress {
 /** Computes the questions while the caller is mounted. They wait for the likely ranges, which rank the capacities. */
 export function useQuestions(round?: Round): Questions {
   const { inputs, status } = useRankedInputs();
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const { result, failure } = useSession((state) => state.questions);
   const isRanked = status === "current" || status === "failed";
   const isShown = status !== "unavailable" && failure === null && result !== null;

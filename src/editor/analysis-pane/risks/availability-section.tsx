@@ -13,7 +13,7 @@ import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import type { Blocks } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
@@ -55,7 +55,7 @@ export function AvailabilitySection() {
 
 function AvailabilityDetails({ journey }: { readonly journey: JourneyReport }) {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   if (report === null) return null;
   return (
     <>

@@ -1,4 +1,5 @@
 import { unique } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -13,7 +14,7 @@ export function DesignZones() {
       value={String(zones)}
       options={unique([0, 1, 2, 3, zones]).map((count) => ({
         value: String(count),
-        label: count === 0 ? "Not set" : `${count} ${count === 1 ? "zone" : "zones"}`,
+        label: count === 0 ? "Not set" : formatQuantity(count, "zone"),
       }))}
       disabled={useIsReadOnly()}
       onChange={(count) => setRequirement(session, "zones", Number(count) || undefined)}

@@ -25,6 +25,7 @@ import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { usePagedRows } from "../use-paged-rows.tsx";
@@ -200,12 +201,11 @@ const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Risk 
   useEffect(() => {
     if (toggle === null || handledToggles.has(toggle)) return;
     // Wait until the tab is visible, because a hidden element can't take the focus.
-    const frame = requestAnimationFrame(() => {
+    return onNextFrame(() => {
       handledToggles.add(toggle);
       item.current?.querySelector("button")?.focus({ preventScroll: true });
       item.current?.scrollIntoView({ block: "nearest" });
     });
-    return () => cancelAnimationFrame(frame);
   }, [toggle]);
   const onToggle = (): void => uiStore(session).set(toggledRiskSlice, { key, isExpanded: !isExpanded });
   return (

@@ -13,7 +13,13 @@ import { RiskMissingSettings } from "#src/editor/shared/risks/risk-missing-setti
 import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useDesign,
+  useIsReadOnly,
+  useReport,
+  useSession,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -52,7 +58,7 @@ export function RisksTab() {
 
 function Durability() {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   if (report === null) return null;
   const blocks = [durabilityTables, distributionTables, flowTables].flatMap((tables) => tables({ design, report }));
   if (blocks.length === 0)

@@ -5,7 +5,7 @@ import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { showRisk } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { NoRisksNote } from "./no-risks-note.tsx";
 
@@ -16,7 +16,7 @@ const minHeight = 40 * maxRows;
 export function TopRisks(): ReactElement {
   const session = useSessionCommands();
   const design = useDesign();
-  const headline = useSession((state) => state.headline);
+  const headline = useHeadline();
   const findings = useUi(findingsSlice);
   const risks = headline === null ? [] : otherRisks(design, headline, findings).slice(0, maxRows);
   return (

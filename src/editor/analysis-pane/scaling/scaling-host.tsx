@@ -7,6 +7,7 @@ import { previewLoad, type ScalingPreview, scalingPreviewSlice } from "#src/edit
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useEditor, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
@@ -44,7 +45,7 @@ function PreviewBar({ session, preview }: { readonly session: Session; readonly 
   useEffect(() => () => refitDiagram(session), [session]);
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      if (isComposing(event) || event.defaultPrevented || document.querySelector("dialog[open]") !== null) return;
+      if (isComposing(event) || event.defaultPrevented || isDialogOpen()) return;
       const focused = document.activeElement;
       if (event.key === "Escape") {
         previewLoad(session, null);

@@ -8,7 +8,7 @@ import {
   scalingPreviewSlice,
 } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { EditorContext, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { EditorContext, useDesign, useReport, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { caption } from "#src/io/report/document.ts";
 import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { UtilizationSection } from "../performance/utilization-section.tsx";
@@ -42,6 +42,6 @@ export function GrowthView({ multiple }: { readonly multiple: number }): ReactNo
 
 function PreviewUtilization(): ReactNode {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   return report === null ? null : <UtilizationSection design={design} report={report} aside="In the preview" />;
 }

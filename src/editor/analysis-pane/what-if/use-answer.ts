@@ -4,7 +4,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { answerRevisionSlice } from "#src/editor/ui-store/open-question.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 interface AnswerRun {
   /** Unless `status` is "ready", this answers the previous inputs. */
@@ -19,7 +19,7 @@ export function useAnswer(question: WhatIfQuestion): AnswerRun {
   const result = useSession((state) => state.answer.result);
   const hasFailed = useSession((state) => state.answer.failure !== null);
   const revision = useSession((state) => state.modelRevision);
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const whatIfEffects = useSession((state) => state.whatIfEffects);
   const query = { type: "answer", question, load, whatIfEffects } as const;
   const key = JSON.stringify([query, revision]);

@@ -17,12 +17,13 @@ import {
 } from "#src/editor/ui-store/open-question.ts";
 import { planSettingsSlice, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useLoad, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { usePaneSlots } from "../pane-slots.ts";
 import { PaneNote } from "../pane-text.tsx";
 import { AnswerView } from "./answer-view.tsx";
@@ -40,7 +41,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
   const session = useSessionCommands();
   const { ScenarioEditor } = usePaneSlots();
   const design = useDesign();
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const isReadOnly = useIsReadOnly();
   const saved = design.scenarios.get(open.savedId ?? "");
   const isStored = saved !== undefined && open.isEdited !== true;
@@ -57,13 +58,12 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
   useLayoutEffect(() => updateOpenQuestion(session, { question: typed }), [session, typed]);
   useEffect(() => {
     // Wait for a closing menu or dialog to restore the focus.
-    const frame = requestAnimationFrame(() =>
+    return onNextFrame(() =>
       setTimeout(() => {
         if (open.isPickingOutage) document.querySelector<HTMLElement>('[aria-label="Search outages"]')?.focus();
         if (!document.activeElement?.closest(`.${styles["sheet"]}`)) focusQuestion();
       }),
     );
-    return () => cancelAnimationFrame(frame);
   }, [open.isPickingOutage]);
 
   function save(over: Scenario | undefined): void {

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { idsOf } from "#src/core/util/collections.ts";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { CanvasPortal } from "../portals.tsx";
 import styles from "./reparent-flash.module.css";
@@ -23,8 +24,7 @@ export function ReparentFlash() {
   );
   useEffect(() => {
     if (ids.length === 0) return;
-    const timer = setTimeout(() => setIds([]), flashMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => setIds([]), flashMs);
   }, [ids]);
   return (
     <CanvasPortal>

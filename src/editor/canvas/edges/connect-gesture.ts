@@ -9,6 +9,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -82,8 +83,7 @@ export function startConnection(
 
   function onDown(event: PointerEvent): void {
     if (canvas.getState().connection?.mode !== "press") return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     finish(event);
   }
 

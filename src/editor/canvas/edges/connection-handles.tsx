@@ -4,6 +4,7 @@ import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { sides } from "#src/core/design/style/style.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { clientPoint } from "../focus.ts";
@@ -42,8 +43,7 @@ function HandleElements({ id }: { readonly id: string }) {
   };
   const startDrag = (event: PointerEvent) => {
     if (event.button !== 0) return;
-    event.stopPropagation();
-    event.preventDefault();
+    consumeEvent(event);
     startConnection(tools, { from: id }, event);
   };
   // Keep the handles out of the tab order, because keyboard users connect with a command.

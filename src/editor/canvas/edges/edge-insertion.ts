@@ -2,8 +2,16 @@ import { type DropItemsArgs, dropItems } from "#src/core/design/commands/group-c
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
-import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { centerOf, distanceBetween, overlapsCentered, segmentsAlong } from "#src/core/design/geometry/box.ts";
+import {
+  type Box,
+  centerOf,
+  distanceBetween,
+  offsetBetween,
+  overlapsCentered,
+  type Size,
+  segmentsAlong,
+  translate,
+} from "#src/core/design/geometry/box.ts";
 import { fractionNear, pointAt } from "#src/core/design/geometry/polyline.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -93,5 +101,5 @@ export function avoidNodeOverlap(nodeBoxes: ReadonlyMap<string, Box>, id: string
   const others = [...nodeBoxes].flatMap(([other, otherBox]) => (other === id ? [] : [otherBox]));
   const center = centerOf(box);
   const freeCenter = findFreeCenterInColumn(others, center, box);
-  return { x: dropped.x + freeCenter.x - center.x, y: dropped.y + freeCenter.y - center.y };
+  return translate(dropped, offsetBetween(center, freeCenter));
 }

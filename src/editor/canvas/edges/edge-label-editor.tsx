@@ -1,15 +1,15 @@
-import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef } from "react";
+import { type CSSProperties, type KeyboardEvent, useId } from "react";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { connectionName } from "#src/core/design/names.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
+import { useSelectedField } from "../use-selected-field.ts";
 import styles from "./edge-label-editor.module.css";
 import { suggestEdgeLabels } from "./edge-label-suggestions.ts";
 
@@ -21,12 +21,10 @@ interface EdgeLabelEditorProps {
 /** Inline editor for an edge's label, with suggestions based on the connected nodes. */
 export function EdgeLabelEditor({ edge, position }: EdgeLabelEditorProps) {
   const { canvas, session } = useCanvasTools();
-  const { run } = useSessionCommands();
-  const input = useRef<HTMLInputElement>(null);
   const listId = useId();
   const design = session.getDesign();
   const edgeName = connectionName(design, edge);
-  const applyLabel = (name: string) => run(`Label ${edgeName}`, renameEdge, { id: edge.id, name });
+  const applyLabel = (name: string) => session.run(`Label ${edgeName}`, renameEdge, { id: edge.id, name });
   const field = useTextEditing({
     label: `label of ${edge.id}`,
     committedText: edge.name ?? "",
@@ -36,10 +34,7 @@ export function EdgeLabelEditor({ edge, position }: EdgeLabelEditorProps) {
   const suggestions = suggestEdgeLabels(design, edge);
   const activeIndex = suggestions.indexOf(field.text);
   const scale = useUnitsPerPixel();
-  useEffect(() => {
-    input.current?.focus();
-    input.current?.select();
-  }, []);
+  const input = useSelectedField<HTMLInputElement>();
 
   function closeEditor(): void {
     input.current?.blur();

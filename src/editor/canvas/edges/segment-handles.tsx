@@ -9,6 +9,7 @@ import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { connectionName } from "#src/core/design/names.ts";
 import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import styles from "./edge.module.css";
@@ -66,8 +67,7 @@ export function SegmentHandles({ line: edge, route: { points }, labelBoxes }: Se
         onKeyDown={(event) => {
           const step = stepOf(event, axis);
           if (step === 0) return;
-          event.preventDefault();
-          event.stopPropagation();
+          consumeEvent(event);
           const changes = moveTo(segment, at + step);
           tools.session.runOrNotify(label, adjustLine, { id, changes, kinds: kindDirectory }, `move segment ${id}`);
         }}

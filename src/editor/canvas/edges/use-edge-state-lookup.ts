@@ -5,13 +5,13 @@ import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highl
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useHeadline, useSession } from "#src/editor/ui-store/use-session.ts";
 import { nodeReport } from "../report-by-id.ts";
 import { blastEdgeState, displayedEdgeState, liveEdgeState } from "./canvas-edge-appearance.ts";
 
 /** Returns a function that gives any connection's displayed state, for components that draw several connections. */
 export function useEdgeStateLookup(): (edge: DesignEdge) => EdgeState {
-  const headline = useSession((state) => state.headline);
+  const headline = useHeadline();
   const hasMetrics = useSession(shouldShowMetrics);
   const live = useUi(playbackSlice, (state) => state.live);
   const blast = useUi(blastRadiusSlice);

@@ -3,7 +3,7 @@ import { type JSX, useEffect, useLayoutEffect, useState } from "react";
 import { type ActiveFocus, exitFocus } from "#src/editor/shared/active-focus.ts";
 import { showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "../canvas-bars.module.css";
 import { useCanvasTools } from "../canvas-context.ts";
 import { allItemIds, fitToItems } from "../reveal-items.ts";
@@ -33,9 +33,7 @@ export function FocusBar({ subject, extent, layoutKey }: ActiveFocus): JSX.Eleme
           Exit
         </button>
       </Tooltip>
-      <VisuallyHidden>
-        <span role="status">{status}</span>
-      </VisuallyHidden>
+      <HiddenStatus>{status}</HiddenStatus>
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { boxBetween, offsetBetween, zeroPoint } from "#src/core/design/geometry/
 import { nextId } from "#src/core/design/ids.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
 import { constrainSquare } from "../constrain.ts";
 import type { InkTool } from "../ink-tool.ts";
@@ -64,7 +65,7 @@ export function InkLayer({ frame, tool }: InkLayerProps) {
 
 /** With the select tool, a stylus draws everywhere except on handles. It operates any other tool as a mouse does. */
 function isStylusInk({ session }: CanvasTools, { pointerType, target }: PointerEvent): boolean {
-  const isOnHandle = target instanceof Element && target.closest(".nodrag") !== null;
+  const isOnHandle = isWithin(target, ".nodrag");
   return pointerType === "pen" && !isOnHandle && session.store.getState().tool === "select";
 }
 

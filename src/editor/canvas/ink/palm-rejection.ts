@@ -1,3 +1,5 @@
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
+
 type Pointer = Pick<PointerEvent, "pointerId" | "pointerType">;
 
 interface PalmTracker {
@@ -48,7 +50,7 @@ export function rejectPalms(frame: HTMLElement, signal: AbortSignal): void {
     "pointerdown",
     (event) => {
       // Between strokes, a tap on a button, such as a pen color, works even if the palm is down.
-      const isTap = !tracker.hasStylus() && event.target instanceof Element && event.target.closest("button") !== null;
+      const isTap = !tracker.hasStylus() && isWithin(event.target, "button");
       isLastContactPalm = isInFrame(event) && !isTap && tracker.down(event);
       blockIf(isLastContactPalm, event);
     },

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
+import { consumeEvent, isWithin } from "#src/editor/widgets/dom-events.ts";
 import { clientPoint } from "../focus.ts";
 import { rejectPalms } from "./palm-rejection.ts";
 
@@ -63,8 +64,7 @@ export function captureGestures(
       if (event.pointerType === "pen") fingers.clear();
       // A new pointer cancels the gesture of the previous one.
       finish(false);
-      const isOnControl =
-        event.target instanceof Element && event.target.closest("button, input, textarea, [role=toolbar]") !== null;
+      const isOnControl = isWithin(event.target, "button, input, textarea, [role=toolbar]");
       isCaptured = event.button === 0 && fingers.size < 2 && !isOnControl && !shouldIgnore(event);
       if (!isCaptured) return;
       if (!isShared) event.stopPropagation();
@@ -107,8 +107,7 @@ export function captureGestures(
     "keydown",
     (event) => {
       if (event.key !== "Escape" || activePointerId === null) return;
-      event.preventDefault();
-      event.stopPropagation();
+      consumeEvent(event);
       finish(false);
     },
     options,

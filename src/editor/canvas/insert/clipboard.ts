@@ -8,6 +8,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
@@ -221,9 +222,8 @@ function isEmptyOrUrl(text: string): boolean {
 }
 
 function isInTextFieldOrDialog(target: EventTarget | null): boolean {
-  const isInDialog = document.querySelector("dialog[open]") !== null;
   return (
-    isInDialog || (target instanceof HTMLElement && (target.isContentEditable || target.matches("input, textarea")))
+    isDialogOpen() || (target instanceof HTMLElement && (target.isContentEditable || target.matches("input, textarea")))
   );
 }
 

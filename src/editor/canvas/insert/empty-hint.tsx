@@ -9,6 +9,7 @@ import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useAction, useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
@@ -31,8 +32,7 @@ export function EmptyHint() {
       setIsSuppressed(true);
       return;
     }
-    const timer = setTimeout(() => setIsSuppressed(false), hintDelayMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => setIsSuppressed(false), hintDelayMs);
   }, [isEmpty]);
   return isEmpty && !hasPreview && !isReadOnly && !isSuppressed ? <StarterExamples /> : null;
 }

@@ -7,6 +7,7 @@ import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { boxStyle, CanvasPortal } from "../portals.tsx";
 import { revealAddition } from "../use-auto-fit.ts";
@@ -39,8 +40,7 @@ export function GhostPreview() {
     if (before.length > 0 && before.every(({ id }) => nodes.has(id) || annotations.has(id)))
       revealGhosts(tools, before);
     if (visibleGhosts.current.length === 0) return;
-    const timer = setTimeout(() => revealGhosts(tools, visibleGhosts.current), revealDelayMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => revealGhosts(tools, visibleGhosts.current), revealDelayMs);
   }, [added, tools]);
   if (added === null) return null;
   return (

@@ -7,6 +7,7 @@ import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { type ComponentDropTarget, componentDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { inkToolOf } from "../ink-tool.ts";
 import { DatabaseTargets } from "../shards/shard-overlays.tsx";
@@ -41,7 +42,7 @@ function PointerGhost({
     // Write to the DOM directly so that pointer moves don't trigger a React render.
     const onPointerMove = ({ clientX, clientY, pointerType, target, buttons }: PointerEvent) => {
       if (ghost.current === null) return;
-      const isOver = target instanceof Element && target.closest(".react-flow") !== null;
+      const isOver = isWithin(target, ".react-flow");
       const isOverDatabase = previewDatabaseDrop(tools, kind, view.toCanvas({ x: clientX, y: clientY }));
       ghost.current.hidden = !isOver || isOverDatabase || pointerType === "touch" || (isDragToSize && buttons !== 0);
       ghost.current.style.translate = `${clientX}px ${clientY}px`;

@@ -2,6 +2,7 @@ import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 
 import type { Position } from "#src/core/design/document.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
 import styles from "./journey-hit-area.module.css";
@@ -36,7 +37,7 @@ export function JourneyHitArea({ edgeId, path, className }: JourneyHitAreaProps)
   }
 
   function onClick(event: MouseEvent): void {
-    const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey;
+    const hasModifier = event.shiftKey || hasShortcutModifier(event);
     clearTimeout(timer.current);
     if (toggle === null || toggle.plan.action === null || hasModifier || event.detail > 1) return;
     event.stopPropagation();

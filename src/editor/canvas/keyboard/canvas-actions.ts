@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
@@ -259,9 +260,6 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
 }
 
 function selectedBoxIds({ design, selectedNodes, selectedEdges }: SessionState): readonly string[] {
-  const ends = [...selectedEdges].flatMap((id) => {
-    const edge = design.edges.get(id);
-    return edge === undefined ? [] : [edge.source, edge.target];
-  });
+  const ends = lookUpAll(design.edges, [...selectedEdges]).flatMap(({ source, target }) => [source, target]);
   return [...selectedNodes, ...ends];
 }

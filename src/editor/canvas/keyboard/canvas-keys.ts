@@ -2,6 +2,7 @@ import { useLayoutEffect } from "react";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { consumeEvent, hasShortcutModifier, isDialogOpen, isFormField } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -35,8 +36,7 @@ export function useCanvasKeys(tools: CanvasTools, frame: HTMLElement | null): vo
       if (event.defaultPrevented || isComposing(event)) return;
       if (frame === null || !isCanvasKeyTarget(event.target, frame)) return;
       if (handleKey(tools, event)) {
-        event.preventDefault();
-        event.stopPropagation();
+        consumeEvent(event);
       }
     }
     return listen(document, "keydown", onKeyDown);
@@ -46,7 +46,7 @@ export function useCanvasKeys(tools: CanvasTools, frame: HTMLElement | null): vo
 function handleKey(tools: CanvasTools, event: KeyboardEvent): boolean {
   const direction = directionOf(event.key);
   if (direction !== null) return handleArrowKey(tools, event, direction);
-  if (event.ctrlKey || event.metaKey || event.altKey) return false;
+  if (hasShortcutModifier(event)) return false;
   if (event.key === "Escape") return handleEscape(tools);
   if (event.key === "Enter") return handleEnter(tools, event);
   return false;
@@ -60,10 +60,9 @@ export function useSpaceHeld(tools: CanvasTools, frame: HTMLElement | null): voi
     let hasDragged = false;
     function onKeyDown(event: KeyboardEvent): void {
       if (event.key !== " " || event.defaultPrevented || isComposing(event) || frame === null) return;
-      if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]") !== null) return;
+      if (hasShortcutModifier(event) || isDialogOpen()) return;
       const { target } = event;
-      if (target instanceof HTMLElement && (target.isContentEditable || target.matches("input, textarea, select")))
-        return;
+      if (isFormField(target)) return;
       // Prevent page scrolling, but let the space bar activate buttons.
       if (isCanvasKeyTarget(target, frame)) event.preventDefault();
       if (event.repeat) return;

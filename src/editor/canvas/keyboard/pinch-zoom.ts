@@ -1,6 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import { distanceBetween, midpointOf, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 /**
@@ -21,7 +22,7 @@ export function usePinchZoom({ canvas, view }: CanvasTools, frame: HTMLElement |
         fingers.clear();
         isPinching = false;
       }
-      if (pointerType !== "touch" || !(target instanceof Element) || target.closest(".react-flow") === null) return;
+      if (pointerType !== "touch" || !isWithin(target, ".react-flow")) return;
       fingers.set(pointerId, { x: clientX, y: clientY });
       isPinching ||= fingers.size > 1;
     }

@@ -9,6 +9,7 @@ import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx
 import { promptForRateSlice, requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
@@ -92,7 +93,7 @@ function RateField({ source }: { readonly source: string }) {
 function useFocusOnDigit(input: HTMLInputElement | null): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      const isUnmodified = !event.ctrlKey && !event.metaKey && !event.altKey && !event.shiftKey;
+      const isUnmodified = !hasShortcutModifier(event) && !event.shiftKey;
       if (!/^\d$/.test(event.key) || !isUnmodified || event.defaultPrevented) return;
       const frame = input?.closest("section");
       if (frame == null || !isCanvasKeyTarget(event.target, frame)) return;

@@ -6,6 +6,7 @@ import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore } from "#src/editor/ui-store/use-session.ts";
+import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -51,7 +52,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       const { saveState, tool } = session.store.getState();
       const isLetter = isLetterKey(event) && isCanvasKeyTarget(event.target, frame) && saveState.state !== "read-only";
       const isTyping = before !== null && event.timeStamp - before.atMs < typingIntervalMs;
-      if (!isLetter || document.querySelector("dialog[open]") !== null) return;
+      if (!isLetter || isDialogOpen()) return;
       if (isTyping || !singleLetterKeys.isOn()) {
         event.preventDefault();
         event.stopImmediatePropagation();

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import { clamp } from "#src/core/util/numbers.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { clientPoint } from "../focus.ts";
@@ -17,8 +18,7 @@ export function useWheelZoom(frame: HTMLElement | null, view: FlowView): void {
     function onWheel(event: WheelEvent): void {
       const notches = notchesOf(event, isMac);
       if (notches === 0) return;
-      event.preventDefault();
-      event.stopPropagation();
+      consumeEvent(event);
       view.zoomAt(clientPoint(event), 1.15 ** -clamp(notches, -3, 3));
     }
     const options = { capture: true, passive: false };

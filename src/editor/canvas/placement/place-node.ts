@@ -10,7 +10,6 @@ import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { recordName } from "#src/core/design/names.ts";
-import type { Color } from "#src/core/design/style/style.ts";
 import { minSizeOf } from "#src/core/editing/drawing/resize-item.ts";
 import {
   addConnectedNode,
@@ -205,9 +204,8 @@ export function addTextAnnotation(
   content: Pick<Annotation, "type" | "text" | "textSize"> & Required<Pick<Annotation, "size">>,
   center: Position,
 ): string | null {
-  const color: Color | null = content.type === "note" ? "yellow" : null;
   const geometry = positionAnnotation({ session, canvas }, content.type, content.size, center);
-  const annotation = { ...content, ...(color === null ? {} : { colour: color }), ...geometry };
+  const annotation: Annotation = { ...content, ...(content.type === "note" && { colour: "yellow" }), ...geometry };
   const { id } = geometry;
   // Use the ID as the merge key so that `InlineTextEditor` adds the initial text to the same undo step.
   if (!session.runOrNotify(label, addAnnotation, { annotation, kinds: kindDirectory }, id)) return null;

@@ -7,8 +7,9 @@ import { formatLatency } from "#src/core/util/precision.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { fitToItems } from "../reveal-items.ts";
 import styles from "./present.module.css";
@@ -22,7 +23,7 @@ export function PresentLayer() {
   const slideIndex = useUi(presentationSlice, (presentation) => presentation?.slideIndex ?? 0);
   const isListed = useUi(presentationSlice, (presentation) => presentation?.isSlideListOpen === true);
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const boxes = useCanvas((state) => state.boxes);
   const slides = useMemo(() => slidesOf(design, boxes), [design, boxes]);
   const slide = slides[Math.min(slideIndex, slides.length - 1)];
@@ -128,8 +129,7 @@ function useSlideInView(index: number, slide: Slide | undefined): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: Refit when the slide changes, not on every edit.
   useEffect(() => {
     // Wait one frame for the editor UI to be hidden.
-    const frame = requestAnimationFrame(() => fitToItems(tools, currentSlide.current?.fitIds ?? []));
-    return () => cancelAnimationFrame(frame);
+    return onNextFrame(() => fitToItems(tools, currentSlide.current?.fitIds ?? []));
   }, [tools, index]);
 }
 

@@ -4,6 +4,7 @@ import { orderFrames } from "#src/core/design/commands/annotation-commands.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -45,8 +46,7 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
   function onKeyDown(event: KeyboardEvent, slideIndex: number): void {
     const step = event.key === "ArrowUp" ? -1 : event.key === "ArrowDown" ? 1 : 0;
     if (step === 0) return;
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     const to = clamp(slideIndex + step, 0, slides.length - 1);
     if (event.altKey && canReorder) move(slideIndex, to);
     focusSlide(to);

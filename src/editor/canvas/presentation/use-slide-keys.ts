@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import { setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
+import { consumeEvent, hasShortcutModifier, isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
@@ -12,7 +13,7 @@ export function useSlideKeys(slideIndex: number, slideCount: number, showSlide: 
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const { key, target } = event;
-      if (isComposing(event) || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (isComposing(event) || hasShortcutModifier(event)) return;
       const { selectedNodes, selectedEdges } = session.store.getState();
       const selection = new Set([...selectedNodes, ...selectedEdges]);
       if (target instanceof Element && handlesKey(target, key, selection)) return;
@@ -20,8 +21,7 @@ export function useSlideKeys(slideIndex: number, slideCount: number, showSlide: 
       const isExit = key === "Escape" && selection.size === 0;
       const command = slideCommandOf(key);
       if (command === null && !isExit) return;
-      event.preventDefault();
-      event.stopPropagation();
+      consumeEvent(event);
       if (command === null) setPresentation(session, null);
       else if (command !== "ignore") {
         session.select([], []);
@@ -35,8 +35,7 @@ export function useSlideKeys(slideIndex: number, slideCount: number, showSlide: 
 
 /** Returns true if the focused element needs the key for its own operation. */
 function handlesKey(target: Element, key: string, selection: ReadonlySet<string>): boolean {
-  if (target.closest("input, textarea, select") !== null || document.querySelector("dialog[open]") !== null)
-    return true;
+  if (target.closest("input, textarea, select") !== null || isDialogOpen()) return true;
   // A menu doesn't use these two keys, so they would delete the selection.
   if (target.closest("[role=menu], [role=dialog]") !== null) return key !== "Backspace" && key !== "Delete";
   if (target.closest("[role=slider]") !== null) return key === "ArrowUp" || key === "ArrowDown";

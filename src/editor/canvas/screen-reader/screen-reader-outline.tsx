@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { displayedDesign, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { useCanvasTools } from "../canvas-context.ts";
@@ -34,7 +35,7 @@ export function ScreenReaderOutline() {
       stop();
     };
   }, [session, canvas]);
-  const count = design === null ? 0 : design.nodes.size + design.edges.size + design.annotations.size;
+  const count = design === null ? 0 : canvasItemCount(design) + design.edges.size;
   const isListed = count <= maxAutoListed || isRequested;
   const entries = useMemo(
     () => (design === null || !isListed ? [] : listOutlineEntries(design, canvas.getState().boxes)),

@@ -2,6 +2,7 @@ import { ChevronDown, Plus } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
 import { containerTypeOf, setContainerType } from "#src/core/editing/drawing/set-container-type.ts";
 import { toolNameOf } from "#src/editor/shared/components/node-creation.ts";
@@ -112,7 +113,7 @@ function Instances({ node }: { readonly node: DesignNode }) {
       Instances
       <Stepper
         itemName="instance"
-        ownerName={node.name ?? node.id}
+        ownerName={recordName(node)}
         value={instances.count}
         valueText={instances.isHidden ? "auto" : undefined}
         onChange={instances.set}

@@ -1,5 +1,4 @@
 import type { Position } from "#src/core/design/document.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
 import {
   type Box,
   boxAround,
@@ -7,6 +6,8 @@ import {
   containsPoint,
   offsetBetween,
   overlaps,
+  roundPoint,
+  type Size,
   translate,
   zeroPoint,
 } from "#src/core/design/geometry/box.ts";
@@ -96,5 +97,5 @@ export function storedMove(expansion: Expansion, id: string, dropped: Box, delta
       return delta;
   }
   const stored = toStored(expansion.stretch, to);
-  return { x: Math.round(stored.x - from.x), y: Math.round(stored.y - from.y) };
+  return roundPoint(offsetBetween(from, stored));
 }

@@ -1,15 +1,16 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
+import { useSelectedField } from "../use-selected-field.ts";
 import { applyEdit, continueList, type TextEdit, toggleBold } from "./markdown-edits.ts";
 
 interface InlineTextEditorProps {
@@ -22,15 +23,13 @@ interface InlineTextEditorProps {
  */
 export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
   const { canvas, session } = useCanvasTools();
-  const { run } = useSessionCommands();
-  const area = useRef<HTMLTextAreaElement>(null);
   const { id, type, text = "" } = record;
   const [wasEmpty] = useState(text === "");
   const field = useTextEditing({
     label: `text of ${id}`,
     committedText: text,
     commit: (next) =>
-      run("Edit text", updateAnnotation, { annotation: { ...record, text: next }, kinds: kindDirectory }),
+      session.run("Edit text", updateAnnotation, { annotation: { ...record, text: next }, kinds: kindDirectory }),
     normalize: (next) => next.trimEnd(),
     // Merge the initial text into the undo step that added the annotation.
     editId: id,
@@ -38,14 +37,11 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
       const stored = session.getDesign().annotations.get(id);
       const canBeEmpty = type === "note" ? !wasEmpty : type !== "text";
       if (stored !== undefined && (stored.text ?? "") === "" && !canBeEmpty)
-        run(`Delete ${annotationLabels[type]}`, removeItems, { ids: [id] });
+        session.run(`Delete ${annotationLabels[type]}`, removeItems, { ids: [id] });
       canvas.setState({ renaming: null });
     },
   });
-  useEffect(() => {
-    area.current?.focus();
-    area.current?.select();
-  }, []);
+  const area = useSelectedField<HTMLTextAreaElement>();
   return (
     <textarea
       {...field.handlers}
@@ -60,8 +56,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
         const isEnd = event.key === "Enter" && (event.ctrlKey || event.metaKey);
         const edit = type === "note" || type === "text" ? editForKey(event) : null;
         if (edit !== null) {
-          event.preventDefault();
-          event.stopPropagation();
+          consumeEvent(event);
           applyEdit(event.currentTarget, edit);
         }
         if (!isEnd && event.key !== "Escape") return;

@@ -4,13 +4,13 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { defaultNodeName, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { planName } from "#src/io/text-syntax/plan-name.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { directionOf } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
+import { useSelectedField } from "../use-selected-field.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
 
 interface NameEditorProps {
@@ -25,8 +25,6 @@ interface NameEditorProps {
  */
 export function NameEditor({ id, name, className }: NameEditorProps) {
   const { canvas, session } = useCanvasTools();
-  const { run } = useSessionCommands();
-  const input = useRef<HTMLInputElement>(null);
   const typedText = useRef("");
   const [initialName] = useState(name);
   const [wasNamed] = useState(() => !hasDefaultName(session.getDesign(), id));
@@ -34,7 +32,7 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
   const field = useTextEditing({
     label: `name of ${id}`,
     committedText: name,
-    commit: (text) => run(label, renameKeepingProduct, { id, name: text, oldName: initialName }),
+    commit: (text) => session.run(label, renameKeepingProduct, { id, name: text, oldName: initialName }),
     normalize(text) {
       typedText.current = text;
       const design = session.getDesign();
@@ -47,22 +45,19 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
       const { drawn, warnings } = planName(session.getDesign(), id, typedText.current);
       const hasChanges = drawn.nodes.length + drawn.edges.length + drawn.journeys.length > 0;
       // The name field is still active, so these changes join the rename's undo step.
-      if (hasChanges) run(label, upsertRecords, { records: drawn, kinds: kindDirectory });
+      if (hasChanges) session.run(label, upsertRecords, { records: drawn, kinds: kindDirectory });
       const [warning] = warnings;
       if (warning !== undefined) session.notify("info", warning.text);
       // Change the kind in a separate undo step, so that undoing it keeps the name.
       queueMicrotask(() => applyKindFromName(session, id, !wasNamed));
     },
   });
-  useEffect(() => {
-    input.current?.focus();
-    input.current?.select();
-  }, []);
+  const input = useSelectedField<HTMLInputElement>();
   // Dragging from a connection handle doesn't move focus, so the field would stay open.
   const isConnecting = useCanvas((state) => state.connection !== null);
   useEffect(() => {
     if (isConnecting) input.current?.blur();
-  }, [isConnecting]);
+  }, [input, isConnecting]);
   return (
     <input
       {...field.handlers}

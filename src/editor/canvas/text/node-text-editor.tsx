@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactElement, useEffect, useRef } from "react";
+import type { CSSProperties, ReactElement } from "react";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -8,6 +8,7 @@ import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
+import { useSelectedField } from "../use-selected-field.ts";
 import styles from "./node-text-editor.module.css";
 
 export type NodeTextField = "name" | "description";
@@ -21,7 +22,6 @@ interface NodeTextEditorProps {
 /** Edits a description, or the name of a shape. Unlike `NameEditor`, it reads no types or amounts from the text. */
 export function NodeTextEditor({ node, field, style }: NodeTextEditorProps): ReactElement {
   const { canvas, session } = useCanvasTools();
-  const area = useRef<HTMLTextAreaElement>(null);
   const { id } = node;
   const isName = field === "name";
   const { text, handlers } = useTextEditing({
@@ -33,10 +33,7 @@ export function NodeTextEditor({ node, field, style }: NodeTextEditorProps): Rea
         : session.run("Edit description", setDescription, { id, text: next }),
     onLeave: () => canvas.setState({ renaming: null }),
   });
-  useEffect(() => {
-    area.current?.focus();
-    area.current?.select();
-  }, []);
+  const area = useSelectedField<HTMLTextAreaElement>();
   return (
     <span className={styles["field"]} style={style} data-text={text}>
       <textarea

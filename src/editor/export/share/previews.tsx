@@ -6,7 +6,7 @@ import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
@@ -36,7 +36,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
     selection = null,
     withVerdict = false,
   } = props;
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const visibility = useSession((state) => state.metricsVisibility);
   const { size } = (selection ?? focus?.design ?? design).nodes;
   const canPreview = sequence !== null || size <= maxPreviewNodes;

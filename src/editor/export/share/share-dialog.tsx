@@ -6,7 +6,7 @@ import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-s
 import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -29,7 +29,7 @@ const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler
 
 function ToolsTab() {
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const omitsAutoSizes = useSession((state) => state.redaction !== null);
   const [extension, setExtension] = useState(formats[0].extension);
   const [table, setTable] = useState<TableName>("parts");

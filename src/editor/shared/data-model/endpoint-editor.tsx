@@ -4,7 +4,7 @@ import { removeEndpoint, setEndpoint } from "#src/core/design/commands/edit-enti
 import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
 import { toEndpointRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { endpointName, entityName } from "#src/core/design/names.ts";
+import { endpointName, entityName, recordName } from "#src/core/design/names.ts";
 import { guessEndpointLinks } from "#src/core/inference/guess-endpoint-links.ts";
 import { serverFit } from "#src/core/inference/owner-kinds.ts";
 import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
@@ -75,7 +75,7 @@ function JourneyField({ endpoint }: { readonly endpoint: Endpoint }): JSX.Elemen
       value={endpoint.journey ?? ""}
       options={[
         { value: "", label: "No journey" },
-        ...journeys.map((each) => ({ value: each.id, label: each.name ?? each.id })),
+        ...journeys.map((each) => ({ value: each.id, label: recordName(each) })),
       ]}
       onChange={(id) =>
         runOrNotify(`Edit ${name}`, setEndpoint, { endpoint: withField(endpoint, "journey", nonEmpty(id)) })

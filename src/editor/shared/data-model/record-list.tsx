@@ -9,7 +9,7 @@ import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./data-model.module.css";
 import { requestedRecordSlice } from "./show-table.ts";
 import { type RecordNoun, useAddFieldDraft } from "./use-add-field-draft.ts";
@@ -166,9 +166,7 @@ function AddField({ noun, placeholder, hint, onAdd, ref }: AddFieldProps): JSX.E
           </span>
         )}
       </Field>
-      <VisuallyHidden>
-        <span role="status">{added}</span>
-      </VisuallyHidden>
+      <HiddenStatus>{added}</HiddenStatus>
     </form>
   );
 }

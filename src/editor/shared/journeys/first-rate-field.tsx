@@ -8,6 +8,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
@@ -76,8 +77,7 @@ export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstR
       onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || submit(text)}
       onKeyDown={(event) => {
         if (!isEnterOrEscape(event)) return;
-        event.preventDefault();
-        event.stopPropagation();
+        consumeEvent(event);
         if (event.key === "Escape" || submit(text)) leave();
       }}
     >

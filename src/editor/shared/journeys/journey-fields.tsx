@@ -75,7 +75,7 @@ export function JourneySloField({ journey }: JourneyFieldProps) {
   return (
     <FieldScope value={`journey ${journey.id}`}>
       <CompactNumberField
-        label={`p99 SLO of ${journey.name ?? journey.id}`}
+        label={`p99 SLO of ${recordName(journey)}`}
         unit="ms"
         isUnitHidden={ms === null}
         min={0}

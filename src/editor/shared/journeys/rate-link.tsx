@@ -2,6 +2,7 @@ import { Link2 } from "lucide-react";
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -22,9 +23,9 @@ export function RateLink({ design, journey }: { readonly design: Design; readonl
         size="small"
         variant="quiet"
         icon={<Link2 size={13} />}
-        aria-label={`Relink ${journey.name ?? journey.id} to requirements at ${formatRate(linked)}`}
+        aria-label={`Relink ${recordName(journey)} to requirements at ${formatRate(linked)}`}
         onClick={() => {
-          const label = `Link rate of ${journey.name ?? journey.id} to requirements`;
+          const label = `Link rate of ${recordName(journey)} to requirements`;
           const error = session.run(label, updateJourney, { journey: withoutRate });
           if (error !== null) session.notify("problem", error);
         }}

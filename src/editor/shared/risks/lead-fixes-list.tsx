@@ -1,7 +1,7 @@
 import { type MouseEvent, useId, useRef } from "react";
 import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
@@ -14,7 +14,7 @@ export interface FixListProps {
 }
 
 export function FixList({ nodeId }: FixListProps) {
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const whatIfEffects = useSession((state) => state.whatIfEffects);
   // A blocked component needs the fix of the one that it waits for.
   const node = useSession(({ nodeMetrics }) => nodeId && ownerId(nodeMetrics.get(nodeId)?.blockedBy ?? nodeId));

@@ -6,7 +6,7 @@ import { type ImpactStep, liveImpactChain, predictedImpactChain } from "#src/cor
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { ComponentTile } from "../components/component-tile.tsx";
@@ -35,7 +35,7 @@ interface RiskImpactProps {
 export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   const session = useSessionCommands();
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const live = useUi(playbackSlice, (state) => (simulation === null ? null : state.live));
   useOutline(simulation === null ? risk.nodes : undefined);
   const predicted = report === null ? [] : predictedImpactChain(design, report, risk);

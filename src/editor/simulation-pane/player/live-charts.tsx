@@ -8,7 +8,7 @@ import { useShownRun } from "#src/editor/shared/simulate.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import type { FailurePeriod } from "./failure-periods.ts";
 import styles from "./live-chart.module.css";
 import { LiveChart } from "./live-chart.tsx";
@@ -32,7 +32,7 @@ export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveCha
   const fixedDesign = useShownRun((run) => run.config.fixedDesign);
   const selectedJourney = useUi(selectedJourneySlice);
   const design = useSession((state) => fixedDesign ?? state.design);
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const bottleneck = useChartedBottleneck(live) ?? (report === null ? null : bottleneckOf(report));
   const points = allPoints.slice(0, (live?.pointIndex ?? -1) + 1);
   const [firstId = ""] = design.journeys.keys();

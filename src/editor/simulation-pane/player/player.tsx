@@ -18,7 +18,7 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { listen } from "#src/editor/widgets/listen.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import { formatFailures } from "../format-failures.ts";
 import { describeLatestFailures } from "./describe-latest-failures.ts";
 import { type FailurePeriod, failurePeriods } from "./failure-periods.ts";
@@ -171,9 +171,7 @@ function PlayerAnnouncer() {
   const description = useSession(({ design }) => describeLatestFailures(design, events.slice(0, eventCount)));
   const statusText = status === "ok" ? "" : `Requests are ${statusLabels[status].toLowerCase()}.`;
   return (
-    <VisuallyHidden>
-      <span role="status">{[description, statusText, isDone ? "Simulation finished." : ""].join(" ").trim()}</span>
-    </VisuallyHidden>
+    <HiddenStatus>{[description, statusText, isDone ? "Simulation finished." : ""].join(" ").trim()}</HiddenStatus>
   );
 }
 

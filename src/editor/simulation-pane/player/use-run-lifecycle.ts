@@ -5,7 +5,8 @@ import type { Session } from "#src/editor/session/session.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { shownRun, simulate, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";
 import { playbackCommands } from "#src/editor/ui-store/playback.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 
 /** Waits for typing or dragging to pause before the simulation restarts. */
 const restartDelayMs = 400;
@@ -14,7 +15,7 @@ const restartDelayMs = 400;
 export function useRunLifecycle(): void {
   const session = useSessionCommands();
   const revision = useSession((state) => state.modelRevision);
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const changed = useShownRun((run) =>
     run.revision !== revision ? "design" : run.config.load !== load ? "load" : null,
   );
@@ -24,8 +25,7 @@ export function useRunLifecycle(): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each further edit restarts the timer.
   useEffect(() => {
     if (changed === null) return;
-    const timer = setTimeout(() => restartOrStop(session, changed), restartDelayMs);
-    return () => clearTimeout(timer);
+    return startTimer(() => restartOrStop(session, changed), restartDelayMs);
   }, [session, changed, revision, load]);
 
   useEffect(() => {

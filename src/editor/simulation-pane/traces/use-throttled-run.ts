@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
 
 /** Faster updates add no information and delay input handling. */
 const throttleMs = 800;
@@ -16,14 +17,13 @@ export function useThrottledRun(run: SimulationRun): SimulationRun {
     isFirst || shown.number !== run.number || shown.state !== run.state || shown.report !== run.report;
   useEffect(() => {
     const waitMs = skipsThrottle ? 0 : shownAtMs.current + throttleMs - performance.now();
-    const timer = setTimeout(
+    return startTimer(
       () => {
         shownAtMs.current = performance.now();
         setShown(run);
       },
       Math.max(0, waitMs),
     );
-    return () => clearTimeout(timer);
   }, [run, skipsThrottle]);
   return skipsThrottle ? run : shown;
 }

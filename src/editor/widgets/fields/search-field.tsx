@@ -1,5 +1,6 @@
 import { Search, X } from "lucide-react";
 import { type ComponentPropsWithRef, useLayoutEffect, useRef } from "react";
+import { isFormField } from "../dom-events.ts";
 import { Kbd } from "../kbd.tsx";
 import { listen } from "../listen.ts";
 import { isComposing, matchShortcut } from "../shortcuts.ts";
@@ -16,10 +17,6 @@ interface SearchFieldProps {
   readonly inputProps?: Omit<ComponentPropsWithRef<"input">, "value" | "onChange" | "ref">;
 }
 
-function isTyping(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && (target.isContentEditable || target.matches("input, textarea, select"));
-}
-
 export function SearchField({ label, value, onChange, hintKey, placeholder, inputProps }: SearchFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   // Register before paint, so that the shortcut works as soon as the field is visible.
@@ -27,7 +24,7 @@ export function SearchField({ label, value, onChange, hintKey, placeholder, inpu
     if (hintKey === undefined) return;
     const keys = [hintKey];
     function onKeyDown(event: KeyboardEvent): void {
-      if (event.defaultPrevented || isComposing(event) || isTyping(event.target)) return;
+      if (event.defaultPrevented || isComposing(event) || isFormField(event.target)) return;
       if (matchShortcut(event, keys) === null) return;
       event.preventDefault();
       input.current?.focus();

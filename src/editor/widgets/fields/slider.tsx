@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState } from "react";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import styles from "./slider.module.css";
 import { positionOf, type SliderScale, valueAt } from "./slider-scale.ts";
 
@@ -80,8 +81,7 @@ export function Slider({
       default:
         return;
     }
-    event.preventDefault();
-    event.stopPropagation();
+    consumeEvent(event);
     moveTo(limit(next));
   }
 

@@ -7,7 +7,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import type { RemoteParticipant } from "#src/features/collaboration/state/presence.ts";
 import styles from "./collaboration-slice.module.css";
 import type { Collaboration } from "./collaboration-slice.ts";
@@ -24,11 +24,9 @@ export function ParticipantsBar({ collaboration }: { readonly collaboration: Col
   const { others } = presence.store.getState();
   return (
     <span className={styles["bar"]}>
-      <VisuallyHidden>
-        <span role="status">
-          {connectionError ?? (names === "" ? "No other participants." : `Participants: ${names}.`)}
-        </span>
-      </VisuallyHidden>
+      <HiddenStatus>
+        {connectionError ?? (names === "" ? "No other participants." : `Participants: ${names}.`)}
+      </HiddenStatus>
       {others.length > 0 && <PointerControls collaboration={collaboration} />}
       <Popover
         label="Participants"

@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
-import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import {
   describeExperimentEffects,
@@ -19,7 +19,7 @@ import styles from "./guide.module.css";
 /** Tests an optimization on the design in the background. Returns the previous results until the new ones arrive. */
 function useExperiments(optimization: ExperimentOptions["remedy"]) {
   const { result, failure } = useSession((state) => state.trials);
-  const load = useSession((state) => state.load);
+  const load = useLoad();
   const isCurrent = useBackgroundAnalysis({ type: "trials", remedy: optimization, load }) !== undefined;
   const matching = result?.question.type === "trials" && result.question.remedy === optimization ? result : null;
   return {

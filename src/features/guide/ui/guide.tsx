@@ -4,7 +4,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { startTimer } from "#src/editor/widgets/schedule.ts";
+import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import { chapters, findGuidePage } from "#src/features/guide/model/contents.ts";
 import { searchGuide } from "#src/features/guide/model/search-guide.ts";
 import styles from "./guide.module.css";
@@ -40,11 +41,10 @@ export function Guide({ view, inspector, onAdd }: GuideProps) {
   const frame = useRef<HTMLElement>(null);
   useEffect(() => {
     // Wait for the menu or dialog that opened the guide to restore its focus.
-    const timer = setTimeout(
+    return startTimer(
       () => frame.current?.querySelector<HTMLElement>(view.page === null ? "input" : "h2")?.focus(),
       30,
     );
-    return () => clearTimeout(timer);
   }, [view]);
 
   function close(): void {
@@ -87,9 +87,7 @@ export function Guide({ view, inspector, onAdd }: GuideProps) {
             Close
           </Button>
         </div>
-        <VisuallyHidden>
-          <span role="status">{isSearching ? `Results: ${results.length}. ${page?.title ?? ""}` : ""}</span>
-        </VisuallyHidden>
+        <HiddenStatus>{isSearching ? `Results: ${results.length}. ${page?.title ?? ""}` : ""}</HiddenStatus>
         {navPages.length < 2 ? null : (
           <nav className={styles["beside"]} aria-label={isSearching ? "Search results" : "Pages in this chapter"}>
             {navPages.map(({ id, label, title }) => (

@@ -7,7 +7,7 @@ import { formatPercent, formatRate, formatUtilization } from "#src/core/util/for
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
-import { useAction, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { guidePages } from "#src/features/guide/model/contents.ts";
 import { type GuidePage, sourcesOf } from "#src/features/guide/model/page.ts";
@@ -110,7 +110,7 @@ const maxNodes = 3;
 function RelatedComponents({ kinds }: { readonly kinds: readonly string[] }) {
   const session = useSessionCommands();
   const design = useDesign();
-  const report = useSession((state) => state.report);
+  const report = useReport();
   const reveal = useAction("go-to-selection");
   const nodes = (report?.nodes ?? [])
     .filter(({ id }) => kinds.includes(design.nodes.get(id)?.kind ?? ""))

@@ -186,7 +186,7 @@ function NameVersionDialog({ version, onClose }: { readonly version: Version; re
             setName(text);
             setProblem(null);
           }}
-          {...(problem === null ? {} : { error: problem })}
+          error={problem ?? undefined}
         />
       </form>
     </Dialog>
