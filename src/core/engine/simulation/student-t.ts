@@ -1,7 +1,4 @@
-/** `betaFraction` stops iterating once its relative change is this small. */
-const PRECISION = 4e-16;
-/** Replaces a zero denominator in `betaFraction` (Lentz's method). */
-const TINY = 1e-300;
+import { betaFraction } from "../latency/beta-fraction.ts";
 
 /**
  * Returns the two-sided critical value of Student's t distribution, with a relative error below 10⁻¹². Uses only basic
@@ -52,32 +49,6 @@ function betaWithHalf(degreesOfFreedom: number): number {
   let beta = degreesOfFreedom % 2 === 1 ? Math.PI : 2;
   for (let n = degreesOfFreedom % 2 === 1 ? 1 : 2; n < degreesOfFreedom; n += 2) beta *= n / (n + 1);
   return beta;
-}
-
-/**
- * Evaluates the continued fraction of the incomplete beta function, Iₓ(a, b)·a·B(a, b)/(xᵃ(1 − x)ᵇ), by Lentz's method
- * (Abramowitz & Stegun 26.5.8).
- */
-function betaFraction(x: number, a: number, b: number): number {
-  let c = 1;
-  let d = 1 / awayFromZero(1 - ((a + b) * x) / (a + 1));
-  let fraction = d;
-  for (let m = 1; ; m++) {
-    const even = (m * (b - m) * x) / ((a + 2 * m - 1) * (a + 2 * m));
-    d = 1 / awayFromZero(1 + even * d);
-    c = awayFromZero(1 + even / c);
-    fraction *= c * d;
-    const odd = (-(a + m) * (a + b + m) * x) / ((a + 2 * m) * (a + 2 * m + 1));
-    d = 1 / awayFromZero(1 + odd * d);
-    c = awayFromZero(1 + odd / c);
-    const change = c * d;
-    fraction *= change;
-    if (Math.abs(change - 1) <= PRECISION || m > 100_000) return fraction;
-  }
-}
-
-function awayFromZero(value: number): number {
-  return Math.abs(value) < TINY ? TINY : value;
 }
 
 /** Uses exponentiation by squaring, because `Math.pow` differs between JavaScript engines. */

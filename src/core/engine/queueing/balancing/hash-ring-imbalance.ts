@@ -1,3 +1,4 @@
+import { betaFraction } from "#src/core/engine/latency/beta-fraction.ts";
 import { logGamma, upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-gamma.ts";
 import { bisect } from "#src/core/util/numbers.ts";
 
@@ -50,26 +51,10 @@ function betaQuantile(a: number, b: number, probability: number): number {
   return bisect(0, 1, 60, (middle) => betaCdf(a, b, middle) < probability).middle;
 }
 
-/** CDF of the beta distribution, by its continued fraction (Abramowitz and Stegun 26.5.8) and Lentz's method. */
 function betaCdf(a: number, b: number, x: number): number {
   if (x <= 0) return 0;
   if (x >= 1) return 1;
   if (x > (a + 1) / (a + b + 2)) return 1 - betaCdf(b, a, 1 - x);
   const front = Math.exp(logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x)) / a;
-  const tiny = 1e-300;
-  let c = 1;
-  let d = 1 / Math.max(tiny, 1 - ((a + b) * x) / (a + 1));
-  let fraction = d;
-  for (let m = 1; m <= 20_000; m += 1) {
-    const even = (m * (b - m) * x) / ((a + 2 * m - 1) * (a + 2 * m));
-    d = 1 / (1 + even * d);
-    c = 1 + even / c;
-    fraction *= d * c;
-    const odd = (-(a + m) * (a + b + m) * x) / ((a + 2 * m) * (a + 2 * m + 1));
-    d = 1 / (1 + odd * d);
-    c = 1 + odd / c;
-    fraction *= d * c;
-    if (Math.abs(d * c - 1) < 1e-15) break;
-  }
-  return front * fraction;
+  return front * betaFraction(x, a, b, 1e-15);
 }
