@@ -4,6 +4,7 @@ import {
   contentOf,
   contentSettings,
   hitRatioOf,
+  readThroughEdges,
 } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, joinClauses } from "#src/core/component-api/captions.ts";
 import { capacityOf, type ResourceUse, requestsOf } from "#src/core/component-api/cost.ts";
@@ -98,12 +99,7 @@ export default defineKind({
   visit: (context) => serveOrFetch(context, context.hitRatio ?? hitRatioOf(applyPushMode(context.settings))),
   hitRatio: (config) => hitRatioOf(applyPushMode(config)),
   content: (config) => contentOf(applyPushMode(config)),
-  edges: ({ servesStaleOnFailure }) => ({
-    incomingMode: "synchronous",
-    cacheAside: false,
-    writes: "through",
-    servesStale: servesStaleOnFailure,
-  }),
+  edges: readThroughEdges,
   reliability: (config) =>
     parallelReliability(config, "The 99.9% SLA of a managed CDN, modeled as one-hour outages.", commonSlas),
   rules: cacheRules,

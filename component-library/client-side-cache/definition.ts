@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, contentSettings, hitRatioOf, readThroughEdges } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -67,12 +67,7 @@ export default defineKind({
   hitRatio: hitRatioOf,
   // The hit ratio is computed for one client and applies to all clients, regardless of the design's traffic.
   content: (config) => contentOf({ ...config, hitRatio: hitRatioOf(config) }),
-  edges: ({ servesStaleOnFailure }) => ({
-    incomingMode: "synchronous",
-    cacheAside: false,
-    writes: "through",
-    servesStale: servesStaleOnFailure,
-  }),
+  edges: readThroughEdges,
   reliability: (config) => parallelReliability(config, "Estimate: clients bypass a failed cache."),
   caption: ({ hitRatio }) => formatHitRate(hitRatio) || "Client-side cache",
   // biome-ignore format: a table

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
-import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, contentSettings, hitRatioOf, readThroughEdges } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -61,12 +61,7 @@ export default defineKind({
   visit: (context) => serveOrFetch(context, context.hitRatio ?? hitRatioOf(context.settings)),
   hitRatio: hitRatioOf,
   content: (config) => contentOf(config),
-  edges: ({ servesStaleOnFailure }) => ({
-    incomingMode: "synchronous",
-    cacheAside: false,
-    writes: "through",
-    servesStale: servesStaleOnFailure,
-  }),
+  edges: readThroughEdges,
   reliability: (config) =>
     parallelReliability(
       config,

@@ -10,6 +10,7 @@ import {
   byDefinition,
   choice,
   estimate,
+  notSetChoice,
   optionalQuantity,
   published,
   quantity,
@@ -73,7 +74,7 @@ export const settings = v.intersect([
       title: "Session storage",
       default: "not-stated",
       choices: [
-        { value: "not-stated", title: "Not set" },
+        notSetChoice,
         { value: "shared", title: "Shared store or client" },
         { value: "in-instance", title: "Instance memory" },
       ],

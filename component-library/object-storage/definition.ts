@@ -19,7 +19,14 @@ import {
   withProbability,
   writeWorkSetting,
 } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  notSetChoice,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 import { retrievalMs, storageByClass, storageClassSettings } from "./storage-classes.ts";
 
 export const settings = v.intersect([
@@ -64,7 +71,7 @@ export const settings = v.intersect([
       title: "Large object transfers",
       default: "not-stated",
       choices: [
-        { value: "not-stated", title: "Not set" },
+        notSetChoice,
         { value: "in-parts", title: "Multipart (resumable)" },
         { value: "whole", title: "Single request" },
       ],

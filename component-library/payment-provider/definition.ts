@@ -10,6 +10,7 @@ import {
   thirdPartyScalingNote,
 } from "#src/core/component-api/third-party-service.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { type PaymentProviderSettings, settings } from "./settings.ts";
@@ -52,7 +53,7 @@ export default defineKind({
 /** Processes a payment. A fraction of payments first waits for a 3-D Secure challenge. */
 export function visit(context: VisitContext<PaymentProviderSettings>): Program {
   const { challengedRatio, challengeMs } = context.settings;
-  const payment = context.serve(context.callsInOrder());
+  const payment = serveThenCall(context);
   if (challengedRatio === 0) return payment;
   const challenge: Program = {
     op: "choice",

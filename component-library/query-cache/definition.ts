@@ -4,6 +4,7 @@ import {
   contentOf,
   contentSettings,
   hitRatioOf,
+  readThroughEdges,
 } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedCacheCost } from "#src/core/component-api/cost.ts";
@@ -85,12 +86,7 @@ export default defineKind({
     contentOf(survivalRatio(settings) === 1 ? settings : { ...settings, hitRatio: effectiveHitRatio(settings) }, {
       writesUpdateEntries: true,
     }),
-  edges: ({ servesStaleOnFailure }) => ({
-    incomingMode: "synchronous",
-    cacheAside: false,
-    writes: "through",
-    servesStale: servesStaleOnFailure,
-  }),
+  edges: readThroughEdges,
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
   rules: cacheRules,

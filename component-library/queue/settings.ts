@@ -6,6 +6,7 @@ import {
   byDefinition,
   choice,
   estimate,
+  notSetChoice,
   optionalQuantity,
   published,
   quantity,
@@ -45,7 +46,7 @@ const messages = v.object({
     title: "Overflow policy",
     default: "not-stated",
     choices: [
-      { value: "not-stated", title: "Not set" },
+      notSetChoice,
       { value: "refuse", title: "Reject with an error" },
       { value: "drop", title: "Drop new messages" },
       { value: "wait", title: "Block producers" },

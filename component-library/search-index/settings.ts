@@ -14,6 +14,7 @@ import {
   byDefinition,
   choice,
   estimate,
+  notSetChoice,
   optionalQuantity,
   published,
   quantity,
@@ -143,7 +144,7 @@ export const settings = v.intersect([
       title: "Dynamic field mapping",
       default: "not-stated",
       choices: [
-        { value: "not-stated", title: "Not set" },
+        notSetChoice,
         { value: "refused", title: "Index known fields only" },
         { value: "limited", title: "Index new fields up to a limit" },
         { value: "indexed", title: "Index all fields" },

@@ -3,7 +3,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { deriveFunction, functionCaption, functionCost, functionServiceOf } from "./function-service.ts";
@@ -69,7 +69,7 @@ export default defineKind({
 /** Adds a cold start to a fraction of requests. Downstream calls run in the same function instance. */
 export function visit(context: VisitContext<ServerlessFunctionSettings>): Program {
   const { coldRatio, coldStartMs } = context.settings;
-  if (coldRatio === 0 || coldStartMs === 0) return context.serve(context.callsInOrder());
+  if (coldRatio === 0 || coldStartMs === 0) return serveThenCall(context);
   const coldStart: Program = {
     op: "choice",
     options: [

@@ -8,6 +8,7 @@ import {
   choice,
   derivedQuantity,
   estimate,
+  notSetChoice,
   nullableDerivedQuantity,
   optionalQuantity,
   published,
@@ -182,7 +183,7 @@ const serviceSettings = v.object({
   runtime: choice({
     title: "Runtime",
     default: "not-stated",
-    choices: [{ value: "not-stated", title: "Not set" }, ...runtimes.map(({ value, title }) => ({ value, title }))],
+    choices: [notSetChoice, ...runtimes.map(({ value, title }) => ({ value, title }))],
     help: "Sets the default cold start, and the base latency of a typical handler, excluding its calls.",
     source: estimate(
       "A warm .NET function with one DynamoDB call has a p50 of 6 ms and a p99 of 20 to 31 ms (aws-samples/serverless-dotnet-demo), which leaves about 4 ms for a minimal handler. Assumes 8 ms with application logic in .NET or Java, half that for native code, and twice that for scripts.",

@@ -5,7 +5,7 @@ import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/h
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, choice, estimate, notSetChoice, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {
@@ -43,7 +43,7 @@ export const settings = v.intersect([
       title: "Key placement",
       default: "not-stated",
       choices: [
-        { value: "not-stated", title: "Not set" },
+        notSetChoice,
         { value: "modulo", title: "Modulo (hash mod shard count)" },
         { value: "slots", title: "Consistent (ring, slots, or ranges)" },
       ],

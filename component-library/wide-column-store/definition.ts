@@ -10,7 +10,7 @@ import { leaderlessRules } from "#src/core/component-api/rules/database/database
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
+import { parallelReliability, serveAndReplicate, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { settings, type WideColumnStoreSettings } from "./settings.ts";
@@ -80,7 +80,7 @@ export function visit(context: VisitContext<WideColumnStoreSettings>): Program {
   if (replicas === null) return serveAndReplicate(context, synchronous, writeWork);
   if (context.operation === "read") {
     const readFanOut = Math.min(readQuorum, instances);
-    return readFanOut > 1 ? context.serve(context.callsInOrder(), readFanOut) : context.serve(context.callsInOrder());
+    return readFanOut > 1 ? context.serve(context.callsInOrder(), readFanOut) : serveThenCall(context);
   }
   const writeFanOut = Math.min(replicas, instances);
   const after = context.sequence(context.callsInOrder(), context.replicate(synchronous));

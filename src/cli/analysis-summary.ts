@@ -2,7 +2,7 @@ import { askQuestions } from "#src/api/ask-questions.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { describeGuessedRoutes, withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
@@ -54,7 +54,7 @@ export function formatSummary(state: SolvedState, report: AnalysisReport, likely
 /** Returns a function that shortens long names in a sentence, so that they don't crowd out the rest of it. */
 function nameShortener(design: Design): (text: string) => string {
   const names = [
-    ...[...design.nodes.keys()].map((id) => nodeName(design, id)),
+    ...nodeNames(design, [...design.nodes.keys()]),
     ...[...design.journeys.keys()].map((id) => journeyName(design, id)),
   ];
   const long = names.filter((name) => shortName(name) !== name).sort(descending(({ length }) => length));

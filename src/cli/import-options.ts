@@ -1,14 +1,10 @@
 import { type Command, Option } from "commander";
 import { numberRules } from "#src/api/options.ts";
+import type { ImportOptions } from "#src/api/types.ts";
 import { collect, createNumberParser } from "./option-values.ts";
 
 /** The options of every command that reads a design. They apply only to files in another tool's format. */
-export interface ImportFlags {
-  readonly rate?: number;
-  readonly reads?: number;
-  readonly writes?: number;
-  readonly samplingRate?: number;
-  readonly page?: number | string;
+export interface ImportFlags extends Omit<ImportOptions, "profiles" | "files" | "update"> {
   readonly profile?: readonly string[];
   readonly with?: readonly string[];
   readonly update?: string;

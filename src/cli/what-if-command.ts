@@ -5,7 +5,7 @@ import { whatIfFormat } from "#src/api/results.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, excluding } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import {
   describeConsequence,
@@ -84,10 +84,7 @@ function formatSummary(design: Design, result: WhatIf): string {
   return writeText([
     ...text(`${design.name} at ${formatMultiple(result.load)} peak load`),
     ...text(`${formatWhatIfHeadline(result)}.`),
-    ...nameLine(
-      "Single points of failure",
-      singlePoints.filter((id) => !managedServices.includes(id)),
-    ),
+    ...nameLine("Single points of failure", excluding(singlePoints, managedServices)),
     ...nameLine("Managed services and vendors", managedServices),
     ...outageTable(design, result, sortByImpact(outages)),
     ...[...harmful, ...scenarioResults(result)].flatMap((consequence) => {

@@ -3,7 +3,7 @@ import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
+import { bottomOf, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type GridOptions, gridLayout, type Placement } from "#src/core/design/layout/grid-layout.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
@@ -43,7 +43,7 @@ function placeNotes(design: Design): Placement {
   const { bounds } = sceneOf(design, isContainer);
   const { width } = defaultAnnotationSize.note;
   const perRow = Math.max(Math.floor((bounds.width + noteGap) / (width + noteGap)), Math.ceil(Math.sqrt(notes.length)));
-  let y = bounds.y + bounds.height + rowGap;
+  let y = bottomOf(bounds) + rowGap;
   for (let start = 0; start < notes.length; start += perRow) {
     const row = notes.slice(start, start + perRow);
     const height = Math.ceil(maxOf(row, (note) => annotationTextHeight(note, width)));

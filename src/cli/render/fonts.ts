@@ -1,4 +1,4 @@
-import { unique } from "#src/core/util/collections.ts";
+import { excluding, unique } from "#src/core/util/collections.ts";
 import { InvalidInputError } from "../cli-errors.ts";
 import { readBytes } from "../read-design.ts";
 import { printToStderr } from "../standard-streams.ts";
@@ -32,7 +32,7 @@ export async function loadFontsFor(text: string, fontFiles: readonly string[] = 
     const supported = findSupportedChars((at, length) => font.subarray(at, at + length), missing);
     if (supported === null)
       throw new InvalidInputError([`${name}: $: unsupported font file; expected .ttf, .otf, or .ttc`]);
-    missing = missing.filter((char) => !supported.includes(char));
+    missing = excluding(missing, supported);
     fonts.push(font);
   };
   for (const { default: url } of await loadBundledFonts())

@@ -2,6 +2,7 @@ import { type LiveNode, shardsDownOf } from "#src/core/metrics/simulation/live-s
 import { type LoadState, utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { maxOf, sum } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 
 export interface Bar {
   /** The filled fraction, rounded to 1% so that an invisible change doesn't render the card again. */
@@ -30,7 +31,7 @@ export function liveShardBars(shards: readonly ShardReport[], live: LiveNode): r
   const loads = loadsOf(shards).map((load) => load ?? 0);
   const down = shardsDownOf(live.primary ?? live, loads.length);
   const busiest = Math.max(0, ...loads.slice(down));
-  const scale = busiest > 0 ? (live.offeredUtilization ?? 0) / busiest : 0;
+  const scale = ratioOrZero(live.offeredUtilization ?? 0, busiest);
   return groupedBars(loads.map((load, index) => (index < down ? null : load * scale)));
 }
 

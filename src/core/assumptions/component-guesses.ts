@@ -7,7 +7,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import { isBackingKind } from "#src/core/inference/sketch.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
@@ -24,9 +24,7 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
   // Programs know a CDN's hit ratio by the guess type "worker".
   const typeOf = (key: string): string | undefined => node.guessed?.[key]?.replace(/^origin$/, "worker");
   for (const type of ["product", "tokens", "replica", "failover", "worker"] as const) {
-    const values = Object.fromEntries(
-      Object.entries(node.settings ?? {}).filter(([key]) => typeOf(key) === type && !isSized(key)),
-    );
+    const values = filterKeys(node.settings ?? {}, (key) => typeOf(key) === type && !isSized(key));
     if (Object.keys(values).length === 0) continue;
     if (
       type === "worker" &&

@@ -9,6 +9,7 @@ import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core
 import { autoSizeRule, confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import type { RequestWork } from "#src/core/results/resource-report.ts";
+import { filterKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
 export interface EnteredSetting extends Omit<SetSettingArgs, "kinds"> {
@@ -115,7 +116,7 @@ function withoutKeptDefaults(node: DesignNode, kind: ComponentKind, key: string)
       ? ["concurrency", "contention", "writeWork"]
       : [];
   const without = (keys: readonly string[]): Settings =>
-    Object.fromEntries(Object.entries(node.settings ?? {}).filter(([name]) => !keys.includes(name)));
+    filterKeys(node.settings ?? {}, (name) => !keys.includes(name));
   const bare = without([key, ...names]);
   const removed = names.filter((name) => {
     const [stored, usual] = [Number(node.settings?.[name]), Number(kinds.numberOf(kind.id, bare, name))];

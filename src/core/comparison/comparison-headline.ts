@@ -88,7 +88,7 @@ function describeEffect(
 /** Names the components that lost their traffic because no path from a client leads to them anymore. */
 function findDisconnectedNames(before: ComparedVersion, after: ComparedVersion): readonly string[] {
   const { design } = after;
-  const outgoing = groupBy([...design.edges.values()], ({ source }) => source);
+  const outgoing = groupBy(design.edges.values(), ({ source }) => source);
   const clients = [...before.design.journeys.values(), ...design.journeys.values()].map(({ source }) => source);
   const reached = reachableFrom(clients, (id) => outgoing.get(id)?.map(({ target }) => target));
   return findIdledNodes(before, after).flatMap((id) => (reached.has(id) ? [] : nodeName(design, id)));

@@ -1,16 +1,10 @@
-import type { Unit } from "#src/core/design/setting-builders.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatDistribution, formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 /** The properties that component and connection form fields have in common. */
-interface Field {
-  readonly name: string;
-  readonly title: string;
-  readonly unit: Unit;
-  readonly defaultValue: unknown;
-  readonly choices?: readonly { readonly value: string; readonly title: string }[];
-}
+type Field = Pick<SettingField, "name" | "title" | "unit" | "defaultValue" | "choices">;
 
 /** Describes each changed setting in form order: "1 → 2 instances", "timeout 200 ms → 1 s". */
 export function describeSettingChanges(

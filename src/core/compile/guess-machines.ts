@@ -9,7 +9,7 @@ import type { Vendor } from "#src/core/design/prices.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate } from "#src/core/util/collections.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { minimumUtilizations } from "./auto-size-counts.ts";
 import { compileDesign } from "./compile-design.ts";
@@ -135,9 +135,7 @@ function isUnsized({ nodes }: Design, catalog: Catalog, node: DesignNode): boole
 
 /** If the guess depended on a count, adding an instance could shrink the machines and lower the capacity. */
 function withoutCounts(node: DesignNode, kind: ComponentKind): DesignNode {
-  const settings = Object.fromEntries(
-    Object.entries(node.settings ?? {}).filter(([key]) => !countSettings.includes(key)),
-  );
+  const settings = filterKeys(node.settings ?? {}, (key) => !countSettings.includes(key));
   return kind.check(settings).length === 0 ? { ...node, settings } : node;
 }
 

@@ -17,6 +17,7 @@ import { resolveDesign } from "./resolve/resolve-design.ts";
 import { traceVisits } from "./resolve/resolve-routes.ts";
 import {
   type Catalog,
+  outgoingEdges,
   type ResolvedDesign,
   type ResolvedEdge,
   type ResolvedNode,
@@ -61,7 +62,7 @@ export function journeyCallsOf(
   const { resolved, visits, lists } = resolution;
   return getOrCreate(lists, `${node.index} ${journeyId}`, () => {
     const visit = getOrCreate(visits, journeyId, () => traceVisits(resolved, journey)).get(node.index);
-    const edges = edgesForJourney(resolved.outgoing[node.index] ?? [], journeyId);
+    const edges = edgesForJourney(outgoingEdges(resolved, node), journeyId);
     return listCalls({
       resolved,
       node,
@@ -115,7 +116,7 @@ function listCalls(caller: Caller): readonly RouteCall[] {
       if (edge === undefined || result === undefined) return call;
       const [expected, found] = [cacheConditionOf(caller, edge, wanted), cacheConditionOf(caller, result, actual)];
       const lookup = edges.find(({ cache }) => cache?.node.id === result.of);
-      const needsCache = lookup !== undefined && !isBypassable(lookup, resolved.outgoing[node.index] ?? []);
+      const needsCache = lookup !== undefined && !isBypassable(lookup, outgoingEdges(resolved, node));
       if (expected === null) return found === null && !needsCache ? call : { ...call, condition: "always" };
       return expected.condition === found?.condition && expected.of === found.of
         ? call

@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { compileDesign } from "./compile-design.ts";
 import { peakFactorOf } from "./peak-rates.ts";
 import { payloadsOf } from "./resolve/batches.ts";
@@ -21,7 +22,7 @@ export function meanCallRates(design: Design, catalog: Catalog): (edgeId: string
     const rates = { read: 0, write: 0 };
     for (const { index } of resolved.edges.filter(({ edge }) => edge.id === edgeId)) {
       for (const call of callsOfEdge[index] ?? []) {
-        const routine = model.routines[model.calls[call]?.routine ?? -1];
+        const routine = calledRoutine(model, call);
         rates[routine?.operation ?? "read"] += payloadsOf(routine) * (attempts[call] ?? 0);
       }
     }

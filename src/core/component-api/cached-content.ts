@@ -12,6 +12,7 @@ import {
 } from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
+import type { EdgeHints } from "./kind.ts";
 import { type MemorySettings, objectsThatFit } from "./memory-layout.ts";
 
 interface CachedContentDefaults {
@@ -183,16 +184,20 @@ export function contentSettings(defaults: CachedContentDefaults) {
   );
 }
 
-export interface ContentSettings extends MemorySettings {
-  readonly hitRatio: number | null;
-  readonly keys: number | null;
-  readonly skew: number;
-  readonly ttlRenewedByHits: boolean;
-  readonly eviction: CacheConfig["eviction"];
-  readonly readsPerSecond: number | null;
-  readonly writesPerSecond: number | null;
+export interface ContentSettings
+  extends MemorySettings,
+    Pick<
+      CacheConfig,
+      | "hitRatio"
+      | "keys"
+      | "skew"
+      | "ttlRenewedByHits"
+      | "eviction"
+      | "readsPerSecond"
+      | "writesPerSecond"
+      | "recomputeMs"
+    > {
   readonly coalesceMisses: boolean;
-  readonly recomputeMs: number | null;
 }
 
 /** Converts settings to `CacheConfig`. By default, writes bypass the cache and it fetches only on a miss. */
@@ -232,4 +237,9 @@ export function hitRatioOf(settings: ContentSettings): number {
     settings,
     () => computeCache(contentOf(settings), null, settings.readsPerSecond).cache.hitRatio,
   );
+}
+
+/** The connection defaults of a cache that calls the origin itself. */
+export function readThroughEdges({ servesStaleOnFailure }: { readonly servesStaleOnFailure: boolean }): EdgeHints {
+  return { incomingMode: "synchronous", cacheAside: false, writes: "through", servesStale: servesStaleOnFailure };
 }

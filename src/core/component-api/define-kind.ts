@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import type { SettingError } from "#src/core/design/kind-directory.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { definedFields, getOrCreate, keyBy, unique } from "#src/core/util/collections.ts";
@@ -16,12 +17,6 @@ import { isVendor, withVendor } from "./prices/vendors.ts";
 import { withMeasuredDefaults } from "./service-time-distribution.ts";
 import { withCpuQuota } from "./serving-settings.ts";
 import { applyReliabilitySettings } from "./sla.ts";
-
-interface SettingError {
-  readonly path: readonly (string | number)[];
-  readonly message: string;
-  readonly expected: string;
-}
 
 function isObject(raw: unknown): raw is Readonly<Record<string, unknown>> {
   return typeof raw === "object" && raw !== null && !Array.isArray(raw);

@@ -2,6 +2,7 @@ import {
   byDefinition,
   choice,
   estimate,
+  notSetChoice,
   optionalQuantity,
   published,
   quantity,
@@ -71,11 +72,7 @@ export const deliveryGuaranteeSettings = {
   repeatedMessages: choice({
     title: "Duplicate handling",
     default: "not-stated",
-    choices: [
-      { value: "not-stated", title: "Not set" },
-      { value: "harmless", title: "Idempotent" },
-      { value: "harmful", title: "Not idempotent" },
-    ],
+    choices: [notSetChoice, { value: "harmless", title: "Idempotent" }, { value: "harmful", title: "Not idempotent" }],
     help: "Whether consumers can safely receive a message twice under at-least-once delivery. Doesn't affect metrics.",
     source: byDefinition,
     group: "Failure",
@@ -84,11 +81,7 @@ export const deliveryGuaranteeSettings = {
   messageOrder: choice({
     title: "Message ordering",
     default: "not-stated",
-    choices: [
-      { value: "not-stated", title: "Not set" },
-      { value: "not-needed", title: "Not required" },
-      { value: "needed", title: "Required" },
-    ],
+    choices: [notSetChoice, { value: "not-needed", title: "Not required" }, { value: "needed", title: "Required" }],
     help: "Whether messages must be processed in order. Doesn't affect metrics.",
     source: byDefinition,
     group: "Failure",

@@ -1,5 +1,6 @@
 import type * as v from "valibot";
 import type { BreakerSettings } from "#src/core/design/circuit-breaker.ts";
+import type { SettingError } from "#src/core/design/kind-directory.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { CacheConfig } from "#src/core/engine/caching/cache-config.ts";
 import type { HashedKeys } from "#src/core/engine/caching/shard-load-fractions.ts";
@@ -14,6 +15,7 @@ import type {
 } from "#src/core/engine/model/analysis-model.ts";
 import type { TimeShape } from "#src/core/engine/model/time-shape.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
+import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
 import type { ComponentCost, MonthlyUsage } from "./cost.ts";
 import type { Product, SettingValues, Work } from "./deployment/product.ts";
 import type { Deployment } from "./deployment/resolve-deployment.ts";
@@ -136,13 +138,6 @@ export interface Failover {
   readonly promotionMs: number;
   /** Replaces `promotionMs` if no standby is left and an operator must promote a replica. */
   readonly manualMs?: number;
-}
-
-/** The replica count (N), write quorum (W), and read quorum (R). */
-export interface QuorumSettings {
-  readonly replicas: number;
-  readonly writeQuorum: number;
-  readonly readQuorum: number;
 }
 
 /**
@@ -269,7 +264,7 @@ export interface KindTraits {
   readonly cores: number;
   readonly messageLog: MessageLog;
   /** Quorum settings of a data store with built-in replication. */
-  readonly quorum: QuorumSettings;
+  readonly quorum: Quorum;
   readonly data: StorageSpec;
   readonly keyPlacement: KeyPlacement;
   /** Scatter-gather reads of a shard router or sharded data store. */
@@ -286,19 +281,25 @@ type TraitGetters<Settings> = {
   readonly [Name in keyof KindTraits]: (settings: Settings) => KindTraits[Name] | null;
 };
 
-export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>>
-  extends Partial<TraitGetters<v.InferOutput<Schema>>> {
+interface KindDescription {
   /** Must match the folder name. */
   readonly id: string;
   readonly title: string;
   readonly category: Category;
   readonly role: Role;
+  /** A one-sentence description. */
+  readonly summary: string;
+  /** One or two sentences on why this type can't scale out. If set, capacity plans don't change the instance count. */
+  readonly fixedInstances?: string;
+}
+
+export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>, Settings = v.InferOutput<Schema>>
+  extends Partial<TraitGetters<Settings>>,
+    KindDescription {
   /** Its targets are copies of each other unless their connections name different target groups. */
   readonly balancesTargets?: true;
   /** Background tint strength of a group, from 1 (lightest) to 3 (default). */
   readonly wash?: 1 | 2 | 3;
-  /** A one-sentence description. */
-  readonly summary: string;
   /** Extra search keywords, such as what the type does. Omit names that `names/` already lists. */
   readonly keywords: readonly string[];
   readonly version: 1;
@@ -308,50 +309,39 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>>
   readonly work?: Work;
   /** Returns defaults that follow from the configured settings, which aren't validated yet. They count as configured speeds. */
   readonly derive?: (configured: SettingValues) => SettingValues;
-  readonly managedService?: (settings: v.InferOutput<Schema>, configured: SettingValues) => ManagedService | null;
+  readonly managedService?: (settings: Settings, configured: SettingValues) => ManagedService | null;
   /** Returns the billable resources used per month. Cost must not decrease as size or load grows. */
-  readonly cost: (settings: v.InferOutput<Schema>, use: MonthlyUsage) => ComponentCost;
+  readonly cost: (settings: Settings, use: MonthlyUsage) => ComponentCost;
   /** Null for types that serve no requests: groups, clients, and plain boxes. */
-  readonly serving: ((settings: v.InferOutput<Schema>) => ServingSettings) | null;
-  readonly visit: ((context: VisitContext<v.InferOutput<Schema>>) => Program) | null;
-  readonly edges?: (settings: v.InferOutput<Schema>) => EdgeHints;
+  readonly serving: ((settings: Settings) => ServingSettings) | null;
+  readonly visit: ((context: VisitContext<Settings>) => Program) | null;
+  readonly edges?: (settings: Settings) => EdgeHints;
   /** Returns the failover timing, or null if neither a standby nor one of the design's `replicas` can be promoted. */
-  readonly failover?: (settings: v.InferOutput<Schema>, replicas: number) => Failover | null;
-  /** One or two sentences on why this type can't scale out. If set, capacity plans don't change the instance count. */
-  readonly fixedInstances?: string;
-  readonly reliability: (settings: v.InferOutput<Schema>) => ReliabilitySpec;
+  readonly failover?: (settings: Settings, replicas: number) => Failover | null;
+  readonly reliability: (settings: Settings) => ReliabilitySpec;
   /** The typical provider SLA, for types that can be either self-hosted or managed. */
   readonly managedSla?: number;
-  readonly rules?: readonly FailureRule<v.InferOutput<Schema>>[];
+  readonly rules?: readonly FailureRule<Settings>[];
   /** Returns the text under the name, such as "3 brokers, 12 partitions". Cards drop clauses from the end to fit. */
-  readonly caption: (settings: v.InferOutput<Schema>) => string;
+  readonly caption: (settings: Settings) => string;
   readonly presets: readonly PresetRow[];
 }
 
 /** A component type whose functions accept untyped settings. They parse the settings and apply defaults first. */
-export interface ComponentKind extends TraitGetters<unknown> {
-  readonly id: string;
-  readonly title: string;
-  readonly category: Category;
-  readonly role: Role;
-  readonly summary: string;
+export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   /** Search keywords: those in the type's definition, followed by its names from `names/`. */
   readonly keywords: readonly string[];
   readonly version: number;
   readonly isContainer: boolean;
   readonly balancesTargets: boolean;
   readonly wash: 1 | 2 | 3;
-  /** The reason that this type can't scale out. Omitted if it can. */
-  readonly fixedInstances?: string;
   readonly presets: readonly Preset[];
   /**
    * Form fields in display order. The schema is the single source of each type, default, unit, help text, and source.
    */
   readonly form: readonly SettingField[];
   /** Returns the validation errors, or an empty array if the settings are valid. */
-  check(
-    raw: unknown,
-  ): readonly { readonly path: readonly (string | number)[]; readonly message: string; readonly expected: string }[];
+  check(raw: unknown): readonly SettingError[];
   /** Returns the settings with defaults applied. Throws if `check` fails. */
   resolve(raw: unknown): Readonly<Record<string, unknown>>;
   readonly products: readonly Product[];

@@ -1,4 +1,5 @@
-import type { QuorumSettings, ReliabilitySpec } from "./kind.ts";
+import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
+import type { ReliabilitySpec } from "./kind.ts";
 
 /**
  * Describes how a component divides keys among its instances. Instances are numbered shard by shard, starting with the
@@ -28,7 +29,7 @@ interface PartitionSettings {
 /** @param replication Replicas of each key within a shard, with quorums if a request needs more than one. */
 export function partitionedBy(
   { instances, shards = 1, hotShardShare = null }: PartitionSettings,
-  replication: number | QuorumSettings,
+  replication: number | Quorum,
 ): Partitioning {
   const { replicas, readQuorum, writeQuorum } =
     typeof replication === "number" ? { replicas: replication, readQuorum: 1, writeQuorum: 1 } : replication;

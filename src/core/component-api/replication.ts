@@ -8,8 +8,9 @@ import {
   quantity,
   type SettingSource,
 } from "#src/core/design/setting-builders.ts";
+import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { Failover, QuorumSettings, ReliabilitySpec } from "./kind.ts";
+import type { Failover, ReliabilitySpec } from "./kind.ts";
 import { isVendor } from "./prices/vendors.ts";
 import { availabilityBasisOf } from "./visit-programs.ts";
 
@@ -257,7 +258,7 @@ export function quorumOf(settings: {
   readonly replicas: number | null;
   readonly writeQuorum: number;
   readonly readQuorum: number;
-}): QuorumSettings | null {
+}): Quorum | null {
   if (settings.replicas === null) return null;
   const replicas = Math.min(settings.replicas, maxReplicas(settings));
   return {
@@ -267,7 +268,7 @@ export function quorumOf(settings: {
   };
 }
 
-export function majorityOf(members: number): QuorumSettings {
+export function majorityOf(members: number): Quorum {
   const majority = Math.floor(members / 2) + 1;
   return { replicas: members, writeQuorum: majority, readQuorum: majority };
 }

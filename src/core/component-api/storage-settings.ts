@@ -1,6 +1,6 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { byDefinition, choice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, choice, notSetChoice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { KeyPlacement, ServingSettings, StorageSpec } from "./kind.ts";
 import { servingOf } from "./serving-settings.ts";
@@ -125,7 +125,7 @@ export const dataLifecycleSettings = {
     title: "Lifecycle policy",
     default: "not-stated",
     choices: [
-      { value: "not-stated", title: "Not set" },
+      notSetChoice,
       { value: "moved-or-deleted", title: "Archive or delete old data" },
       { value: "kept", title: "Keep all data" },
     ],
@@ -138,7 +138,7 @@ export const dataLifecycleSettings = {
     title: "Deleted data",
     default: "not-stated",
     choices: [
-      { value: "not-stated", title: "Not set" },
+      notSetChoice,
       { value: "recoverable", title: "Recoverable for a limited time" },
       { value: "gone", title: "Not recoverable" },
     ],
@@ -166,11 +166,7 @@ export const dataKeptOn = choice({
 export const fencing = choice({
   title: "Fencing",
   default: "not-stated",
-  choices: [
-    { value: "not-stated", title: "Not set" },
-    { value: "fenced", title: "Old primary is fenced" },
-    { value: "none", title: "None" },
-  ],
+  choices: [notSetChoice, { value: "fenced", title: "Old primary is fenced" }, { value: "none", title: "None" }],
   help: "Whether a lease, token, or quorum stops a replaced or partitioned primary from accepting writes. Without fencing, two primaries can accept writes (split brain).",
   source: byDefinition,
   group: "Recovery",

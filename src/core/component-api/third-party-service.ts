@@ -3,6 +3,7 @@ import {
   byDefinition,
   choice,
   estimate,
+  notSetChoice,
   optionalQuantity,
   type SettingSource,
 } from "#src/core/design/setting-builders.ts";
@@ -17,7 +18,7 @@ const integrationSettings = v.object({
     title: "API version",
     default: "not-stated",
     choices: [
-      { value: "not-stated", title: "Not set" },
+      notSetChoice,
       { value: "pinned", title: "Pinned or contract-tested" },
       { value: "current", title: "Always latest" },
     ],
@@ -29,11 +30,7 @@ const integrationSettings = v.object({
   answerChecks: choice({
     title: "Response validation",
     default: "not-stated",
-    choices: [
-      { value: "not-stated", title: "Not set" },
-      { value: "checked", title: "Validated" },
-      { value: "trusted", title: "Not validated" },
-    ],
+    choices: [notSetChoice, { value: "checked", title: "Validated" }, { value: "trusted", title: "Not validated" }],
     help: "Whether you validate the type, range, and size of responses before you use or store them. Doesn't affect metrics.",
     source: byDefinition,
     group: "Failure",

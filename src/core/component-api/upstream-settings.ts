@@ -2,6 +2,7 @@ import type * as v from "valibot";
 import {
   byDefinition,
   choice,
+  notSetChoice,
   optionalQuantity,
   published,
   quantity,
@@ -124,7 +125,7 @@ export const upstreamSettings = {
     title: "Health check type",
     default: "not-stated",
     choices: [
-      { value: "not-stated", title: "Not set" },
+      notSetChoice,
       { value: "request", title: "Application request" },
       { value: "dependencies", title: "Application request with dependencies" },
       { value: "end-to-end", title: "End-to-end request" },

@@ -1,6 +1,6 @@
 import { unique } from "#src/core/util/collections.ts";
 import type { Design, Position } from "./document.ts";
-import { areaOf, type Box, centerOf, containsPoint, overlaps } from "./geometry/box.ts";
+import { areaOf, type Box, centerOf, containsPoint, overlaps, rightOf } from "./geometry/box.ts";
 import { sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 
@@ -49,7 +49,7 @@ export function offsetForFrames(frames: readonly Box[], existing: readonly Box[]
         // A larger item, such as the enclosing group, can't become the frame's content.
         (box) => overlaps(moved, box) && areaOf(box) <= areaOf(frame),
       );
-      if (covered !== undefined) return covered.x + covered.width - moved.x;
+      if (covered !== undefined) return rightOf(covered) - moved.x;
     }
     return 0;
   };

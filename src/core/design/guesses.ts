@@ -1,3 +1,4 @@
+import { filterKeys } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, DesignEdge, Guesses, JsonValue, Settings } from "./document.ts";
@@ -43,7 +44,7 @@ export function isGuessed({ guessed }: Guessable, key: string): boolean {
 export function userSettings(record: Guessable): Settings {
   const { settings = {}, guessed } = record;
   if (guessed === undefined) return settings;
-  return Object.fromEntries(Object.entries(settings).filter(([key]) => !Object.hasOwn(guessed, key)));
+  return filterKeys(settings, (key) => !Object.hasOwn(guessed, key));
 }
 
 /** Returns the values that inference set, including fields such as `kind`. */

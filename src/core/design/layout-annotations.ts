@@ -7,6 +7,7 @@ import { annotationSize } from "./geometry/annotation-text.ts";
 import {
   areaOf,
   type Box,
+  bottomOf,
   boxAround,
   centerOf,
   distanceBetween,
@@ -56,7 +57,7 @@ export function withAnnotationsMoved(before: Design, after: Design, isContainer:
     const keepsOffset = isNear || type === "freehand" || sameJson(card, next);
     if (keepsOffset) return { ...box, ...translate(box, offsetBetween(card, next)) };
     // Leave space for an arrow, on the same side as before.
-    const y = box.y < card.y ? next.y - box.height - rowGap : next.y + next.height + rowGap;
+    const y = box.y < card.y ? next.y - box.height - rowGap : bottomOf(next) + rowGap;
     return { ...boxAround(centerOf(next), box), y };
   }
 

@@ -1,6 +1,6 @@
 import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
-import { type Box, boxAround, expandBox, overlaps, type Size, zeroPoint } from "./geometry/box.ts";
+import { type Box, boxAround, expandBox, overlaps, rightOf, type Size, zeroPoint } from "./geometry/box.ts";
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import { countOverlaps } from "./layout/count-overlaps.ts";
@@ -139,7 +139,7 @@ function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, 
     return Math.abs(nearest - at) <= snapDistance ? nearest : at;
   };
   const cells = neighbors.slice(0, maxNeighbors).flatMap(({ box }) => {
-    const columns = [box.x + box.width + gridGap.columns, box.x, box.x - gridGap.columns - size.width];
+    const columns = [rightOf(box) + gridGap.columns, box.x, box.x - gridGap.columns - size.width];
     // For a container that is wider than its neighbor, also try the diagram's left edge.
     if (size.width > box.width) columns.push(context.bounds.x);
     return columns.flatMap((x) =>
@@ -165,9 +165,9 @@ function labelBoxes(
     const [from, to] = [all.get(source), all.get(target)];
     if (shape === undefined || from === undefined || to === undefined) return [];
 
-    const isRight = to.x >= from.x + from.width;
-    const isHorizontal = isRight || from.x >= to.x + to.width;
-    const gapMiddle = isRight ? (from.x + from.width + to.x) / 2 : (to.x + to.width + from.x) / 2;
+    const isRight = to.x >= rightOf(from);
+    const isHorizontal = isRight || from.x >= rightOf(to);
+    const gapMiddle = isRight ? (rightOf(from) + to.x) / 2 : (rightOf(to) + from.x) / 2;
     const middle = isHorizontal
       ? { x: gapMiddle, y: to.y + to.height / 2 }
       : { x: to.x + to.width / 2, y: (from.y + from.height / 2 + to.y + to.height / 2) / 2 };

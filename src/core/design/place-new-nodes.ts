@@ -1,7 +1,17 @@
 import { appendTo, descending, groupBy, maxOf, unique } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
 import { annotationSize } from "./geometry/annotation-text.ts";
-import { type Box, offsetBetween, roundPoint, type Size, topLeftOf, translate, zeroPoint } from "./geometry/box.ts";
+import {
+  type Box,
+  bottomOf,
+  offsetBetween,
+  rightOf,
+  roundPoint,
+  type Size,
+  topLeftOf,
+  translate,
+  zeroPoint,
+} from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import { originIn } from "./geometry/shown-size.ts";
 import type { IsContainer } from "./kind-directory.ts";
@@ -62,8 +72,8 @@ function placeAround(
     const { width, height } = draft.sizeOf(node);
     const pinned = notes.filter(({ pinnedTo }) => pinnedTo === node.id).map((note) => boxOf(note));
     return {
-      width: maxOf(pinned, (note) => note.x + note.width, width),
-      height: maxOf(pinned, (note) => note.y + note.height, height),
+      width: maxOf(pinned, (note) => rightOf(note), width),
+      height: maxOf(pinned, (note) => bottomOf(note), height),
     };
   }
 

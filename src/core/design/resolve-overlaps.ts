@@ -1,5 +1,4 @@
-import type { Size } from "./geometry/box.ts";
-import { type Box, overlaps } from "./geometry/box.ts";
+import { type Box, bottomOf, overlaps, rightOf, type Size } from "./geometry/box.ts";
 
 /** Gap between a displaced box and the box that displaced it. */
 const gap = 28;
@@ -29,8 +28,8 @@ export function resolveOverlaps(
     if (next === undefined || pusher === undefined) break;
     for (const [id, box] of current) {
       if (id === next.id || !overlaps(box, pusher) || (next.before !== null && overlaps(box, next.before))) continue;
-      const right = pusher.x + pusher.width + gap;
-      const below = pusher.y + pusher.height + gap;
+      const right = rightOf(pusher) + gap;
+      const below = bottomOf(pusher) + gap;
       const shifted = right - box.x < below - box.y ? { ...box, x: right } : { ...box, y: below };
       current.set(id, shifted);
       moved.set(id, shifted);

@@ -305,3 +305,5 @@ function entriesOf({ type, entries, options = [] }: ComposedSchema): SettingSche
   if (entries === undefined) throw new Error("Settings must be an object schema or an intersection of object schemas.");
   return entries;
 }
+
+export const notSetChoice = { value: "not-stated", title: "Not set" } as const;

@@ -19,7 +19,7 @@ import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { hostingDefaults, productDefaults } from "#src/core/inference/current-products.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { filterKeys, findById } from "#src/core/util/collections.ts";
 
 /** Inference drops its guesses of these if the user chooses another product or hosting than the name suggests. */
 const countSettings = ["instances", "standbys", "partitions", "messageCopies", "members", "zones"];
@@ -46,7 +46,7 @@ function replaceSettings(
 }
 
 function without(settings: Settings | undefined, keys: readonly string[]): Settings {
-  return Object.fromEntries(Object.entries(settings ?? {}).filter(([key]) => !keys.includes(key)));
+  return filterKeys(settings ?? {}, (key) => !keys.includes(key));
 }
 
 /** Replaces the values that came with the old hosting, such as Aurora's shared storage, with those of the new one. */

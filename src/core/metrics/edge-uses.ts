@@ -5,7 +5,7 @@ import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/do
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, isSubset, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { routingDesignOf } from "./routing-design.ts";
 
@@ -95,7 +95,7 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   };
   const isFiltered = condition === "read" || condition === "write";
   const allowed = uses.filter(({ journey }) => !isFiltered || (journey.operation ?? "read") === condition);
-  const isFilterTrue = users.every((use) => allowed.includes(use));
+  const isFilterTrue = isSubset(users, allowed);
   if (isRouted) for (const key of routedSettings) drop(key);
   else if (!isFilterTrue) {
     if (guessed["condition"] !== undefined) guessed["calls"] ??= guessed["condition"];

@@ -3,7 +3,7 @@ import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { minOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { excluding, minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import {
   accessEdges,
@@ -44,11 +44,11 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
   const writers = journeysOf(flows.filter(isWrite));
   // A journey that reads a record and then writes it needs the current value.
   const readersOver = (edge: ResolvedEdge): readonly Journey[] =>
-    journeysOf(context.flowsOver(edge).filter(isRead)).filter((journey) => !writers.includes(journey));
+    excluding(journeysOf(context.flowsOver(edge).filter(isRead)), writers);
   const readEdges = edges.filter((edge) => canCheckCacheFirst(context, edge) && readersOver(edge).length > 0);
   const readers = unique(readEdges.flatMap(readersOver));
   const strong = readers.filter(({ consistency }) => consistency === "strong");
-  const cached = readers.filter((journey) => !strong.includes(journey));
+  const cached = excluding(readers, strong);
   const entry = entryOf(context, database);
   const name = context.nameOf(entry);
   // Each record of a batch invalidates a key. Query results expire instead, so for those, a batch is one call.

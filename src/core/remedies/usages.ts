@@ -4,6 +4,7 @@ import { resourceOf } from "#src/core/compile/results/edge-reports.ts";
 import { busiestOverMean } from "#src/core/compile/results/instance-imbalance.ts";
 import type { UnitControl, VendorQuota } from "#src/core/component-api/managed-service.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
@@ -57,7 +58,7 @@ export function createTrial(variant: Variant): Trial {
     return prepared.model.stations.map((station, index) => {
       const { offeredUtilization = 0, servers = 0 } = variant.solution().stations[index] ?? {};
       // Autoscaling reports the utilization of the running instances, but what limits growth is the maximum count.
-      const running = servers / (station.servers * station.queues);
+      const running = servers / serverCountOf(station);
       const utilization = offeredUtilization * running * busiestOverMean(station);
       // An overload starves the resources behind it and blocks those before it, which hides the demand on both.
       const demand = minimum()[index] ?? 0;

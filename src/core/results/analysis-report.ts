@@ -28,6 +28,8 @@ export interface Percentiles {
   readonly p999: number | null;
 }
 
+type MeanAndP99 = Pick<Percentiles, "mean" | "p99">;
+
 /** Analysis results, keyed by design IDs. `analyze --json` prints this object. */
 export interface AnalysisReport {
   readonly format: "plimsoll-analysis";
@@ -167,8 +169,8 @@ export interface NodeReport extends NodeDemand {
   /** Capacity divided by demand. */
   readonly headroom: number | null;
   readonly queueLength: number | null;
-  readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
-  readonly residenceMs: { readonly mean: number | null; readonly p99: number | null };
+  readonly waitMs: MeanAndP99;
+  readonly residenceMs: MeanAndP99;
   readonly completedPerSecond: number;
   /** Requests that were rejected or that timed out in the queue. */
   readonly rejectedPerSecond: number;
@@ -282,7 +284,7 @@ export interface RateLimitReport {
   /** Incoming request rate divided by the allowed rate. */
   readonly utilization: number;
   /** Time that a leaky bucket rate limiter delays requests. Other algorithms add no delay. */
-  readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
+  readonly waitMs: MeanAndP99;
   /** Most requests allowed in any `windowMs` interval. A fixed window allows twice its limit across a boundary. */
   readonly mostAtOnce: { readonly windowMs: number; readonly requests: number };
   readonly exactness: Accuracy;
@@ -293,7 +295,7 @@ export interface EdgeResourceReport {
   readonly utilization: number;
   /** Maximum call rate, given how long each call currently occupies the resource. */
   readonly capacityPerSecond: number | null;
-  readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
+  readonly waitMs: MeanAndP99;
   readonly queueLength: number | null;
   readonly backlogGrowthPerSecond: number;
   readonly saturated: boolean;

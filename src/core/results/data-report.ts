@@ -1,4 +1,5 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
 import type { Percentiles } from "./analysis-report.ts";
 import type { GrowthReport, RecoveryReport, ShardingReport, StoreReport } from "./data-store-report.ts";
 
@@ -36,11 +37,8 @@ export interface ReplicaReport {
   readonly exactness: Accuracy;
 }
 
-export interface QuorumReport {
+export interface QuorumReport extends Quorum {
   readonly node: string;
-  readonly replicas: number;
-  readonly writeQuorum: number;
-  readonly readQuorum: number;
   /** True if the write and read quorums sum to more than the replica count, which rules out stale reads. */
   readonly overlaps: boolean;
   /** Probability that a read quorum includes no replica that acknowledged the last write. */

@@ -1,5 +1,5 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, isSubset } from "#src/core/util/collections.ts";
 
 /**
  * Returns the risks that have no match in `known`. Two risks match if they have the same rule and one affects a subset
@@ -18,8 +18,4 @@ export function isRestatedBy(risk: Risk, other: Risk): boolean {
   if (risk.singlePointOfFailure && other.singlePointOfFailure)
     return risk.at[0] === other.at[0] && risk.severity === other.severity;
   return risk.topic === "timeouts" && other.topic === "timeouts" && risk.edges.some((id) => other.edges.includes(id));
-}
-
-function isSubset(ids: readonly string[], others: readonly string[]): boolean {
-  return ids.every((id) => others.includes(id));
 }

@@ -7,6 +7,7 @@ import { redeliver, retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
 import { appendTo, getOrCreate, minOf, sumBy } from "#src/core/util/collections.ts";
@@ -370,7 +371,7 @@ export class FluidNetwork implements TimingSource {
     );
     for (const { queue, calls, failsSenders } of this.inboxes)
       for (const call of failsSenders && queue.rejected > 0 ? calls : []) {
-        const journey = model.routines[model.calls[call]?.routine ?? -1]?.journey ?? 0;
+        const journey = calledRoutine(model, call)?.journey ?? 0;
         const refused = this.#sentOver(call) * queue.settings.entrySize * queue.perArrival(queue.rejected, 0);
         failed[journey] = Math.min(this.offered[journey] ?? 0, (failed[journey] ?? 0) + refused);
       }

@@ -1,6 +1,6 @@
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import { ascending } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 
 /** The outcome and latency of a step for a request that starts now. */
 export interface Timing {
@@ -47,7 +47,7 @@ function oneOf(options: readonly (readonly [probability: number, Timing])[]): Ti
     waitMs += weight * timing.waitMs;
     waitMs2 += weight * timing.waitMs2;
   }
-  const scale = success > 0 ? 1 / success : 0;
+  const scale = ratioOrZero(1, success);
   return { success, meanMs, baseMs: baseMs * scale, waitMs: waitMs * scale, waitMs2: waitMs2 * scale };
 }
 

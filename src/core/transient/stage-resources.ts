@@ -6,6 +6,7 @@ import type { ResourceUsage } from "#src/core/compile/results/solved-design.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, DeliveryPolicy, Program, Station } from "#src/core/engine/model/analysis-model.ts";
+import { queueCountOf } from "#src/core/engine/model/model-queries.ts";
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { queueGroupsOf } from "#src/core/engine/solve/queue-groups.ts";
@@ -115,7 +116,7 @@ export function serverPoolsOf(variant: Variant): readonly ServerPool[] {
         key: JSON.stringify([node, model.edgeIds[station.edge ?? -1], isOwn || isPool]),
         node,
         groups: inbox === null ? groups : oneGroup,
-        maxLength: (station.queueLimit ?? unlimited) * (station.dispatch === "shared-queue" ? 1 : station.queues),
+        maxLength: (station.queueLimit ?? unlimited) * queueCountOf(station),
         maxWaitSeconds: isBacklog ? unlimited : maxWaitMs / 1000,
         ...(isBacklog && { broker: node }),
         patienceSeconds: (station.patienceMs ?? unlimited) / 1000,

@@ -1,7 +1,7 @@
 import { scaleAutoCounts } from "#src/core/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import { descending, mapValues, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -187,7 +187,7 @@ function latencyOf(
   const walksMs = pools.map(({ queue: { served, capacity, length } }) =>
     length < 1 && served > 0.9999 * capacity ? 2580 * Math.sqrt(durationMs / 500 / capacity) : 0,
   );
-  const steadyMs = distribution ? (quantiles(distribution, [0.99])[0] ?? 0) : waitMs < 1 ? Math.max(0, ...walksMs) : 0;
+  const steadyMs = distribution ? quantile(distribution, 0.99) : waitMs < 1 ? Math.max(0, ...walksMs) : 0;
   const p99Ms = Math.max(steadyMs, baseMs + p99WaitMs, baseMs + (waitMs ** 2 > 0.01 * waitMs2 ? waitMs2 / waitMs : 0));
   const { down, cutEdges, errorRatio } = variant.compiled.state;
   const isDown = success < 0.01 && down.size + cutEdges.size + errorRatio.size > 0;

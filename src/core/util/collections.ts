@@ -69,6 +69,15 @@ export function unique<Item>(items: Iterable<Item>): Item[] {
   return [...new Set(items)];
 }
 
+/** Keeps the order of `items`, and any duplicates. */
+export function excluding<Item>(items: readonly Item[], excluded: readonly unknown[]): Item[] {
+  return items.filter((item) => !excluded.includes(item));
+}
+
+export function isSubset<Item>(items: readonly Item[], others: readonly Item[]): boolean {
+  return items.every((item) => others.includes(item));
+}
+
 export function sameMembers<Item>(first: ReadonlySet<Item>, second: ReadonlySet<Item>): boolean {
   return first.size === second.size && [...first].every((item) => second.has(item));
 }
@@ -146,6 +155,18 @@ export function descending<Item>(scoreOf: (item: Item) => number): (first: Item,
 /** Omits undefined values, so that you can spread the result into an object with optional fields. */
 export function definedFields<const Fields extends object>(fields: Fields): DefinedFields<Fields> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as DefinedFields<Fields>;
+}
+
+export function filterKeys<Value>(
+  record: Readonly<Record<string, Value>>,
+  keep: (key: string) => boolean,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record).filter(([key]) => keep(key)));
+}
+
+/** Returns true for arrays too. */
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null;
 }
 
 export function hasKeys(record: object): boolean {

@@ -1,3 +1,5 @@
+import { isObject } from "./collections.ts";
+
 /**
  * The changes to a JSON value. An object lists the patches of its changed keys or indices, a one-item array wraps a
  * replacement object or array, and anything else replaces the value.
@@ -9,8 +11,8 @@ type Container = Readonly<Record<string, unknown>>;
 /** Returns undefined if the values are equal. Subtrees that they share by identity cost nothing to compare. */
 export function diffJson(before: unknown, after: unknown): JsonPatch | undefined {
   if (Object.is(before, after)) return undefined;
-  if (!isContainer(after)) return after === undefined ? [after] : (after as JsonPatch);
-  if (!isContainer(before) || Array.isArray(before) !== Array.isArray(after)) return [after];
+  if (!isObject(after)) return after === undefined ? [after] : (after as JsonPatch);
+  if (!isObject(before) || Array.isArray(before) !== Array.isArray(after)) return [after];
   const keys = Object.keys(after);
   const oldKeys = Object.keys(before);
   if (keys.length !== oldKeys.length) return [after];
@@ -29,13 +31,9 @@ export function diffJson(before: unknown, after: unknown): JsonPatch | undefined
 
 /** Reverses `diffJson`. The result shares every unchanged subtree with `before`. */
 export function applyJsonPatch<Value>(before: Value, patch: JsonPatch): Value {
-  if (!isContainer(patch)) return patch as Value;
+  if (!isObject(patch)) return patch as Value;
   if (Array.isArray(patch)) return patch[0] as Value;
   const after = (Array.isArray(before) ? [...before] : { ...before }) as Record<string, unknown>;
   for (const key of Object.keys(patch)) after[key] = applyJsonPatch(after[key], (patch as Container)[key] as JsonPatch);
   return after as Value;
-}
-
-function isContainer(value: unknown): value is Container {
-  return typeof value === "object" && value !== null;
 }

@@ -45,3 +45,8 @@ export function finiteOrNull(value: number | null): number | null {
 export function roundToDigits(value: number, significantDigits: number): number {
   return Number(value.toPrecision(significantDigits));
 }
+
+/** Returns 0 unless the denominator is positive. */
+export function ratioOrZero(numerator: number, denominator: number): number {
+  return denominator > 0 ? numerator / denominator : 0;
+}

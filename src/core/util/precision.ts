@@ -1,3 +1,4 @@
+import { maxOf } from "./collections.ts";
 import { type FormatOptions, formatCompactDuration, formatDurationMs } from "./format.ts";
 import { roundToDigits } from "./numbers.ts";
 
@@ -30,7 +31,7 @@ export function roundedExcess(total: number, base: number, digits = estimateDigi
 }
 
 export function latencyDigits(ms: Amount, slos: Slos = [], digits = estimateDigits): number {
-  return Math.max(digits, ...slos.map((slo) => digitsAgainst(formatDurationMs, ms, slo.ms)));
+  return maxOf(slos, (slo) => digitsAgainst(formatDurationMs, ms, slo.ms), digits);
 }
 
 /** Formats a journey's predicted latency, which nearly always depends on a default or an approximation. */

@@ -19,7 +19,6 @@ export function seededRandom(seed: number): Random {
     return bits ^ (bits >>> 16);
   };
   let [a, b, c, d] = [mix(), mix(), mix(), mix()];
-  const rotateLeft = (bits: number, by: number): number => (bits << by) | (bits >>> (32 - by));
   const next = (): number => {
     const result = Math.imul(rotateLeft(Math.imul(b, 5), 7), 9) >>> 0;
     const shifted = b << 9;
@@ -32,4 +31,8 @@ export function seededRandom(seed: number): Random {
     return result / 2 ** 32;
   };
   return { next, below: (count) => Math.floor(next() * count) };
+}
+
+export function rotateLeft(bits: number, by: number): number {
+  return (bits << by) | (bits >>> (32 - by));
 }

@@ -1,3 +1,5 @@
+import { isObject } from "./collections.ts";
+
 /**
  * Returns `after`, reusing every unchanged subtree of `before`, so that only changed views re-render. Array items are
  * matched by `id`, or by index if they have none.
@@ -7,7 +9,7 @@ export function shareStructure<Value>(before: unknown, after: Value): Value {
 }
 
 function shareValue(before: unknown, after: unknown): unknown {
-  if (Object.is(before, after) || !isData(before) || !isData(after)) return after;
+  if (Object.is(before, after) || !isObject(before) || !isObject(after)) return after;
   if (Array.isArray(after)) return Array.isArray(before) ? shareArray(before, after) : after;
   if (Array.isArray(before)) return after;
   const keys = Object.keys(after);
@@ -38,10 +40,6 @@ function shareArray(before: readonly unknown[], after: readonly unknown[]): read
     : result;
 }
 
-function isData(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null;
-}
-
 function idOf(item: unknown): unknown {
-  return isData(item) ? item["id"] : undefined;
+  return isObject(item) ? item["id"] : undefined;
 }

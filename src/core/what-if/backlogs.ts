@@ -1,4 +1,4 @@
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerRates, flushedFraction, flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import { retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
 import { type ConsumerRates, drainMs } from "#src/core/engine/messaging/backlog.ts";
@@ -59,7 +59,7 @@ export function computeBacklogs(
   return consumersOf(baseline, during).flatMap(
     ({ node, id, deliveries, usual, delivered, completed, rates }): BacklogConsequence | [] => {
       const failedCopies = deliveries.flatMap(({ source, copyGroup }) =>
-        (resolved.outgoing[source.index] ?? []).filter(
+        outgoingEdges(resolved, source).filter(
           (edge) => edge.copyGroup === copyGroup && edge.isAvoided && edge.target !== node,
         ),
       );

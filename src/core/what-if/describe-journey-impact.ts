@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
@@ -43,12 +43,10 @@ export function describeJourneyImpact(design: Design, journey: JourneyConsequenc
     : failedPerSecond > minErrorRate * offeredPerSecond
       ? [`${percent} of ${name} requests ${fail} (${rate})`]
       : [];
-  const slow = journey.missedTargets
-    .filter((target) => !missedByErrors.includes(target))
-    .map(
-      ({ percentile, ms, actualMs }) =>
-        `the p${percentile} latency of ${name} is ${actualMs === null ? "unbounded" : formatLatency(actualMs, [{ ms }])} (SLO: ${formatDurationMs(ms)})`,
-    );
+  const slow = excluding(journey.missedTargets, missedByErrors).map(
+    ({ percentile, ms, actualMs }) =>
+      `the p${percentile} latency of ${name} is ${actualMs === null ? "unbounded" : formatLatency(actualMs, [{ ms }])} (SLO: ${formatDurationMs(ms)})`,
+  );
   return joinWithAnd([...errors, ...slow]);
 }
 

@@ -1,4 +1,4 @@
-import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedDesign, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
@@ -142,7 +142,7 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
       node.node.settings ?? {},
       node.node.parent,
       callers.get(node),
-      (resolved.outgoing[node.index] ?? []).map(({ target, edge, journeyCalls = [] }) => [
+      outgoingEdges(resolved, node).map(({ target, edge, journeyCalls = [] }) => [
         target.index,
         edge.settings ?? {},
         [...journeyCalls].map(([id, calls]) => [id, calls.map(({ copyGroup: _, ...call }) => call)]),

@@ -1,3 +1,5 @@
+import { isSubset } from "#src/core/util/collections.ts";
+
 export const maxLoadTestBytes = 200_000_000;
 
 /** The columns that identify a table, in any order, spelled as by `toColumnKeys`. */
@@ -70,7 +72,7 @@ export function toColumnKeys(names: readonly string[]): readonly string[] {
 /** Returns the layout that a line is the header of. */
 export function layoutOfHeader(line: string): LoadTestLayout | undefined {
   const keys = toColumnKeys(line.split(/[,;\t|]/, 200));
-  const matches = ([, columns]: [string, string]) => columns.split(" ").every((column) => keys.includes(column));
+  const matches = ([, columns]: [string, string]) => isSubset(columns.split(" "), keys);
   return Object.entries(tableColumns).find(matches)?.[0] as LoadTestLayout | undefined;
 }
 

@@ -22,7 +22,7 @@ export function describeComponents({
   report,
 }: Pick<ReportContext, "design" | "catalog" | "report">): readonly string[] {
   const metrics = indexById(withReplicaLoads(report.nodes));
-  const outgoing = groupBy([...design.edges.values()], ({ source }) => source);
+  const outgoing = groupBy(design.edges.values(), ({ source }) => source);
   return [...design.nodes.values()].flatMap((node) => {
     const kind = catalog.get(node.kind);
     if (kind === undefined || kind.isContainer || node.shape) return [];

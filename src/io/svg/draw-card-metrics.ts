@@ -3,7 +3,7 @@ import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appea
 import { minRowGap, type NumberRow } from "#src/core/appearance/card-numbers.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Bar } from "#src/core/appearance/shard-bars.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
@@ -31,7 +31,7 @@ export function drawNumbers(
   const drawn = rows.flatMap(([left, right], index) => {
     const width = Math.max(card.width - 2 * metricsLayout.inset, widthOf(left) + minRowGap + widthOf(right));
     const x = card.x + (card.width - width) / 2;
-    const y = card.y + card.height - rowBottoms[level] - (rows.length - index) * height;
+    const y = bottomOf(card) - rowBottoms[level] - (rows.length - index) * height;
     const baseline = baselineAt(y + height / 2, fontSize);
     return [
       hasMetricText(level) ? "" : svgRect({ x, y, width, height }, 4, `fill="${fill}"`),

@@ -12,7 +12,7 @@ import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, expandBox, rightOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
@@ -55,7 +55,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
     isSketch || card.isSource
       ? ""
       : drawBody(box, drawn, level, inks) + drawNumbers(box, options.rows, level, fill, inks),
-    severity === null ? "" : drawRiskIcon({ x: box.x + box.width - 9, y: box.y - 7 }, severity, palette),
+    severity === null ? "" : drawRiskIcon({ x: rightOf(box) - 9, y: box.y - 7 }, severity, palette),
     drawTag(box, card, level, palette),
     "</g>",
   ].join("");
@@ -64,7 +64,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
 function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, palette: DiagramPalette): string {
   const x = box.x + metricsLayout.inset;
   const height = hasMetricText(level) ? 4 : 6;
-  const track = { x, y: box.y + box.height - 6 - height, width: box.width - 2 * metricsLayout.inset, height };
+  const track = { x, y: bottomOf(box) - 6 - height, width: box.width - 2 * metricsLayout.inset, height };
   const bar = card.bar === null ? "" : drawBars(track, card.shardBars ?? [card.bar], palette);
   if (group === undefined) return bar;
   if (hasMetricText(level)) return drawGroupBody(box, group, palette) + bar;
@@ -134,7 +134,7 @@ function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: D
     ...content.description.map((line) => drawLine(line, descriptionFont.lineHeight, { ...muted, ...descriptionFont })),
     drawLine(content.caption, muted.size + 3, muted),
   ].join("");
-  top = box.y + box.height - 30;
+  top = bottomOf(box) - 30;
   return options.rows.length > 0 ? header : header + drawLine(content.lastLine, muted.size + 3, muted);
 }
 
@@ -156,8 +156,7 @@ function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], pa
   const width = textWidth(tag.text, size, 600) + 2.15 * size;
   const height = level === "whole" ? 20 : level === "medium" ? 23 : 29;
   const x = box.x + (hasMetricText(level) ? box.width - 12 - width : (box.width - width) / 2);
-  const y =
-    level === "whole" ? box.y - 17 : box.y + box.height + (level === "medium" ? -1 : level === "small" ? 4 : 11);
+  const y = level === "whole" ? box.y - 17 : bottomOf(box) + (level === "medium" ? -1 : level === "small" ? 4 : 11);
   const ring = tag.state !== "over" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),

@@ -1,6 +1,6 @@
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, type Size } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth, wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { type LegendEntry, symbolHeight } from "./legend-entries.ts";
@@ -29,7 +29,7 @@ export function drawTitleAndLegend(
     const style = { size: titleFont.size, ink: palette.ink, isStrong: true, isRightToLeft };
     return svgText(diagram.x, baselineAt(top + (index + 0.5) * titleLineHeight, titleFont.size), text, style);
   });
-  const bottom = diagram.y + diagram.height + (legend.length === 0 ? 0 : gap.diagram);
+  const bottom = bottomOf(diagram) + (legend.length === 0 ? 0 : gap.diagram);
   const drawn = drawLegend(legend, { x: diagram.x, y: bottom }, maxWidth, palette);
   const width = Math.max(
     diagram.width,

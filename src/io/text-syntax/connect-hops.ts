@@ -165,7 +165,7 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
   const edges = new Map<string, DesignEdge>(draft.edges);
   for (const [id, { source, target }] of missing) edges.set(id, { id, source, target, guessed: {} });
   const inferred = inferTraffic({ ...draft.design, edges });
-  const outgoing = groupBy([...edges.values()], ({ source }) => source);
+  const outgoing = groupBy(edges.values(), ({ source }) => source);
   for (const [id, { source, target, isExact }] of missing) {
     const isOther = (edge: DesignEdge): boolean => edge.id !== id && (draft.edges.has(edge.id) || missing.has(edge.id));
     const reached = reachableFrom([source], (node) =>

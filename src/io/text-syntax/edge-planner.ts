@@ -9,7 +9,7 @@ import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { referringFacts } from "./declarations/exact-items.ts";
@@ -232,12 +232,10 @@ export class EdgePlanner {
     name: string | undefined,
     condition: JsonValue | undefined,
   ): DesignEdge | undefined {
-    const twins = (this.#byEnds.get(`${source} ${target}`) ?? [])
-      .flatMap((id) => this.#draft.edges.get(id) ?? [])
-      .filter(
-        (edge) =>
-          touchesShape(this.#draft, edge) || (isDisplayOnly ? edge.drawnOnly === true : !isExplicitlyDisplayOnly(edge)),
-      );
+    const twins = lookUpAll(this.#draft.edges, this.#byEnds.get(`${source} ${target}`) ?? []).filter(
+      (edge) =>
+        touchesShape(this.#draft, edge) || (isDisplayOnly ? edge.drawnOnly === true : !isExplicitlyDisplayOnly(edge)),
+    );
     if (flow?.inRoute?.edgeNumber) return twins[flow.inRoute.edgeNumber - 1];
     const all = twins.filter(
       ({ id }) => condition === undefined || (this.#conditions.get(id) ?? condition) === condition,

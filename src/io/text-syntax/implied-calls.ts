@@ -169,7 +169,7 @@ export function reachedNodes(design: Design, journey: Journey): ReadonlySet<stri
 
 function findReachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
   const { edges } = design;
-  const outgoing = getOrCreate(outgoingEdges, edges, () => groupBy([...edges.values()], ({ source }) => source));
+  const outgoing = getOrCreate(outgoingEdges, edges, () => groupBy(edges.values(), ({ source }) => source));
   return reachableFrom([journey.source], (caller) => {
     const listed = listedCalls(journey, caller);
     const isUsed = (edge: DesignEdge): boolean => {

@@ -10,6 +10,7 @@ import {
   appendTo,
   ascending,
   definedFields,
+  excluding,
   getOrCreate,
   groupBy,
   mapValues,
@@ -172,7 +173,7 @@ function skipRouters(design: Design, hops: readonly Hop[]): readonly Hop[] {
   const chained = new Set(hops.filter((hop, index) => continuesChain(hops[index - 1], hop)));
   const picksService = (hop: Hop): boolean => {
     const sides = sideEdges(design, hop.source);
-    const edges = routableEdges(design, hop.source).filter((edge) => !sides.includes(edge));
+    const edges = excluding(routableEdges(design, hop.source), sides);
     const own = edges.find(({ edge }) => edge.target === hop.target);
     const isShare = hop.flow.fraction !== undefined || "weight" in hop.flow.settings || /%/.test(hop.label ?? "");
     return (

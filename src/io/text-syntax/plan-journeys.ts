@@ -9,7 +9,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { definedFields, getOrCreate, groupBy, indexById } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import type { Hop } from "./connect-hops.ts";
 import { setFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
@@ -39,7 +39,7 @@ export class JourneyPlanner {
   }
 
   get journeys(): readonly Journey[] {
-    return [...this.#blocks.keys()].flatMap((id) => this.#draft.journeys.get(id) ?? []);
+    return lookUpAll(this.#draft.journeys, [...this.#blocks.keys()]);
   }
 
   #add(block: ParsedJourney): void {

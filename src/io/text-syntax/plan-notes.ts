@@ -2,8 +2,15 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import type { LineSegment, Size } from "#src/core/design/geometry/box.ts";
-import { type Box, boxBetween, overlaps, roundPoint } from "#src/core/design/geometry/box.ts";
+import {
+  type Box,
+  bottomOf,
+  boxBetween,
+  type LineSegment,
+  overlaps,
+  roundPoint,
+  type Size,
+} from "#src/core/design/geometry/box.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -93,7 +100,7 @@ export class NotePlanner {
     const lines = [...routeScene(scene, catalog).values()].flatMap(({ points }) =>
       points.slice(1).map((to, index) => boxOfLine([points[index] ?? to, to])),
     );
-    let y = maxOf(taken, (box) => box.y + box.height, bounds.y + bounds.height) + noteGap;
+    let y = maxOf(taken, (box) => bottomOf(box), bottomOf(bounds)) + noteGap;
     for (const { annotation, nodeId } of this.#later) {
       const box = nodeId === null ? undefined : boxes.get(nodeId);
       if (nodeId === null || box === undefined) {

@@ -8,7 +8,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { excluding, indexById, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -40,7 +40,7 @@ export function planRates(
     warn({ at, text: `Journeys can't start at ${node.name || "a group"}, so the rate is ignored.` });
     return;
   }
-  const journeys = journeysFrom(draft, node.id).filter((journey) => !blocks.includes(journey));
+  const journeys = excluding(journeysFrom(draft, node.id), blocks);
   const journeysOf = (operation: ParsedRate["operation"]) =>
     journeys.filter((journey) => (journey.operation ?? "read") === operation);
   const existing = { read: journeysOf("read"), write: journeysOf("write") };
@@ -85,7 +85,7 @@ function splitRate(rate: ParsedRate, readFraction: number | undefined): readonly
 
 /** Guesses the mix of a total rate as if it were typed before its client's blocks, because a route freezes the mix. */
 export function guessMixesBeside(blocks: readonly Journey[], draft: Draft): void {
-  const others = [...draft.journeys.values()].filter((journey) => !blocks.includes(journey));
+  const others = excluding([...draft.journeys.values()], blocks);
   const isNewBeside = ({ id, source }: Journey): boolean =>
     !draft.before.journeys.has(id) && blocks.some((block) => block.source === source);
   if (!others.some(isNewBeside)) return;

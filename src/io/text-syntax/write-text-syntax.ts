@@ -73,9 +73,9 @@ class DesignWriter {
     this.#design = design;
     this.#isBrief = isBrief;
     this.#marksRecords = !isBrief && allowsGuesses(design);
-    const byName = (table: Iterable<DesignNode | Journey>) => groupBy([...table], ({ name }) => name);
+    const byName = (table: Iterable<DesignNode | Journey>) => groupBy(table, ({ name }) => name);
     const [nodes, journeys] = [byName(design.nodes.values()), byName(design.journeys.values())];
-    this.#twins = { nodes, journeys, edges: groupBy([...design.edges.values()], endsOf) };
+    this.#twins = { nodes, journeys, edges: groupBy(design.edges.values(), endsOf) };
   }
 
   text(): string {

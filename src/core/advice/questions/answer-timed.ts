@@ -8,7 +8,7 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { descending, maxOf, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -213,7 +213,7 @@ function notesOf(
   const names = (ids: readonly string[]): string => formatShortList(nodeNames(design, unique(ids)));
   const stuck = impact.backlogs.filter(({ recoveryMs }) => recoveryMs === null).map(({ node }) => node);
   const behind = stuck.filter((node) => usual.growing.includes(node));
-  const excluded = usual.growing.filter((node) => !stuck.includes(node));
+  const excluded = excluding(usual.growing, stuck);
   const open = effects.find(({ type, forMs }) => type !== "cold" && forMs === undefined);
   const deadlineMs = maxOf(network.pools, ({ queue }) =>
     queue.expiring > 0 ? 1000 * queue.settings.maxWaitSeconds : 0,

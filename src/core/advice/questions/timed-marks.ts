@@ -1,3 +1,4 @@
+import { outgoingEdges } from "#src/core/compile/resolve/resolved-design.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -80,7 +81,7 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     if (next.has(id)) return mark("affected", `Next: ${usage}`);
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");
     // A router is marked only for errors of its own, such as timeouts.
-    const routes = node.kind.role === "router" ? (resolved.outgoing[node.index] ?? []) : [];
+    const routes = node.kind.role === "router" ? outgoingEdges(resolved, node) : [];
     const passedOn = routes.map(({ target }) => log.errorRateOf(target.node.id));
     if (errorRate - Math.max(usual, ...passedOn) >= 0.01)
       return mark("affected", `${formatPercent(errorRate, { digits })} fail`);

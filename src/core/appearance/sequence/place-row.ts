@@ -2,6 +2,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { type FontSpec, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { RowContent } from "./list-rows.ts";
 import type { ChipContent } from "./row-text.ts";
 import {
@@ -44,13 +45,7 @@ export function placeRow(
   isEditable: boolean,
 ): Pick<SequenceRow, "labelBlock" | "arrow" | "chips"> {
   const [low, high] = [Math.min(fromX, toX), Math.max(fromX, toX)];
-  const label = textBlock(
-    row.label,
-    sequenceFonts.label,
-    low + inset,
-    top + 6,
-    Math.max(120, Math.min(360, right - low - inset)),
-  );
+  const label = textBlock(row.label, sequenceFonts.label, low + inset, top + 6, clamp(right - low - inset, 120, 360));
   const labelBox = { ...label.box, x: Math.max(label.box.x, fromX - inset - label.box.width) };
   const y = bottomOf(labelBox) + 6;
   const isSelfCall = fromX === toX;

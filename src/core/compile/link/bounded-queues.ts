@@ -1,4 +1,5 @@
 import type { Limiter, OverflowPolicy, Program, Station } from "#src/core/engine/model/analysis-model.ts";
+import { queueCountOf } from "#src/core/engine/model/model-queries.ts";
 import { ignoreFailure, sequenceOf } from "../resolve/program-steps.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { edgeDeliveryDelayMs } from "./edge-stations.ts";
@@ -76,10 +77,7 @@ export function applyQueueBounds(
     const station = stationOfNode[edge.target.index] ?? -1;
     const consumerStation = stations[station];
     if (consumerStation === undefined) continue;
-    const slotsPerQueue = Math.min(
-      maxQueueSlots,
-      Math.round(queue.slots / (consumerStation.dispatch === "shared-queue" ? 1 : consumerStation.queues)),
-    );
+    const slotsPerQueue = Math.min(maxQueueSlots, Math.round(queue.slots / queueCountOf(consumerStation)));
     if (whenFull !== "wait") stations[station] = { ...consumerStation, queueLimit: slotsPerQueue };
     if (whenFull === "drop") continue;
     const queueCapacity = { station, queueLimit: whenFull === "wait" ? slotsPerQueue : null };

@@ -5,7 +5,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import { meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies } from "../resolve/copies.ts";
-import type { ResolvedDesign, ResolvedEdge } from "../resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedDesign, type ResolvedEdge } from "../resolve/resolved-design.ts";
 import type { ScenarioState } from "../scenario.ts";
 
 /**
@@ -17,7 +17,7 @@ export function checkedDependencies(resolved: ResolvedDesign, edge: ResolvedEdge
   if (check?.includesDependencies !== true) return [];
   if (check.isEndToEnd === true) return endToEndDependencies(resolved, edge);
   const requiredCalls = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => {
-    const calls = resolved.outgoing[target.index] ?? [];
+    const calls = outgoingEdges(resolved, target);
     const hasAlternative =
       calls.some(({ condition }) => condition === "fallback") || (target.kind.role === "router" && calls.length > 1);
     if (hasAlternative) return [];

@@ -20,7 +20,12 @@ import { competesForSessions, withPoolLimits } from "../resolve/pooler-stations.
 import { noResponse, sequenceOf } from "../resolve/program-steps.ts";
 import { cacheShares } from "../resolve/proxied-caches.ts";
 import { readReplicasOver, routeReads } from "../resolve/replica-reads.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import {
+  outgoingEdges,
+  type ResolvedDesign,
+  type ResolvedEdge,
+  type ResolvedNode,
+} from "../resolve/resolved-design.ts";
 import { shardsBehind } from "../resolve/shard-routes.ts";
 import { standbyWaitMs, withInferredNetwork } from "../resolve/zone-placement.ts";
 import type { ScenarioState } from "../scenario.ts";
@@ -178,7 +183,7 @@ export class Linker {
     const routine = this.routines[index];
     if (routine === undefined) throw new Error(`No routine ${index}`);
     const journeyId = this.journeyIds[request.journey] ?? "";
-    const edges = callsOnPath(edgesForJourney(this.resolved.outgoing[node.index] ?? [], journeyId), request.path);
+    const edges = callsOnPath(edgesForJourney(outgoingEdges(this.resolved, node), journeyId), request.path);
     const program = planTransactions(this.resolved, pinEdges(edges, request.pinnedEdge), {
       journeyId,
       operation: request.operation,
@@ -229,7 +234,7 @@ export class Linker {
       journeyId,
       operation,
       linker,
-      hasOutgoingCalls: (other) => (this.resolved.outgoing[other.index] ?? []).length > 0,
+      hasOutgoingCalls: (other) => outgoingEdges(this.resolved, other).length > 0,
       isBypassable: (edge) => isBypassable(edge, this.allOutgoing[node.index] ?? []),
       cacheShares: (edge) => cacheShares(this.resolved, edge),
       declaredEdges: this.allOutgoing[node.index] ?? [],

@@ -6,7 +6,7 @@ import { maxCallBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import type { CompiledDesign, MachineLimits, Solver } from "../compiled-design.ts";
 import { unqueuedTraffic } from "../read-rates.ts";
 import { payloadSizeOf, payloadsOf } from "../resolve/batches.ts";
@@ -184,7 +184,7 @@ function limitsOf(
   const isDurable = "diskIops" in settings || kind.id === "stream";
   const busyInstances = usage.busyMs / 1000 / serving.concurrency;
   const row = (resource: MachineLimits["rates"][number]["resource"], used: number, available: number) => [
-    { resource, available, relativeUse: busyInstances > 0 ? used / available / busyInstances : 0 },
+    { resource, available, relativeUse: ratioOrZero(used / available, busyInstances) },
   ];
   const operationMs = pageMs[isLocal ? "local" : "network"];
   // Writes share more flushes as the load grows, so count them at the rate of a busy instance.

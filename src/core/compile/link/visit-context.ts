@@ -1,6 +1,7 @@
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { MultiKeyLookup, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { createCallGroup } from "../resolve/call-group.ts";
 import { callsOnPath } from "../resolve/call-paths.ts";
@@ -186,7 +187,7 @@ function callAllTargets(routable: readonly ResolvedEdge[], plan: PlanContext): P
   const group = routableGroupOf(routable);
   const targets = group.edges;
   const syncEdges = targets.filter((edge) => callerWaits(edge));
-  const asyncEdges = targets.filter((edge) => !syncEdges.includes(edge));
+  const asyncEdges = excluding(targets, syncEdges);
   const call = (edge: ResolvedEdge): Program => {
     const isScatter = edge.source.kind.scatteredReads(edge.source.rawSettings) !== null;
     return edgeProgram(isScatter ? { ...edge, isScatter } : edge, plan, true);
@@ -287,9 +288,7 @@ function replicate(
   if (plan.operation !== "write") return sequenceOf([]);
   const replicationEdges = edges.filter((edge) => edge.mode === "replication" && meanCalls(edge, plan.journeyId) > 0);
   const awaited = synchronous ? replicationEdges.filter((edge) => callerWaits(edge, edge.batch)) : [];
-  const sends = replicationEdges
-    .filter((edge) => !awaited.includes(edge))
-    .map((edge) => edgeProgram(edge, plan, false));
+  const sends = excluding(replicationEdges, awaited).map((edge) => edgeProgram(edge, plan, false));
   // The wait for synchronous replicas overlaps the wait for a standby.
   if (awaited.length === 0 && standbyWaitMs > 0)
     sends.push({ op: "delay", time: { meanMs: standbyWaitMs, variability: 0 } });

@@ -1,7 +1,7 @@
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { type PreparedAnalysis, solutionAt } from "../analyze.ts";
 import type { Catalog } from "../resolve/resolved-design.ts";
@@ -164,6 +164,6 @@ export function applyRefinement(
       refinement.edges.has(edge.id) ? { ...edge, ...refinement.edges.get(edge.id) } : edge,
     ),
     risks: [],
-    warnings: report.warnings.filter((warning) => !refinement.resolvedWarnings.includes(warning)),
+    warnings: excluding(report.warnings, refinement.resolvedWarnings),
   };
 }

@@ -1,6 +1,7 @@
 import { forEachStep, isFork, someStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import {
   distanceFromExponential,
@@ -89,8 +90,7 @@ function repeatsOf(program: Program, { compiled: { model } }: GapContext, node: 
   let most = 0;
   forEachStep(program, (step) => {
     if (step.op !== "repeat" || step.step.op !== "call") return;
-    if (model.routines[model.calls[step.step.call]?.routine ?? -1]?.node === node)
-      most = Math.max(most, step.meanCalls);
+    if (calledRoutine(model, step.step.call)?.node === node) most = Math.max(most, step.meanCalls);
   });
   return most;
 }

@@ -4,6 +4,7 @@ import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { EdgeReport, EdgeResourceReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedEdge, SimulatedNode } from "#src/core/results/simulation-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import {
   chooseValue,
   confirms,
@@ -37,7 +38,7 @@ export function refineNode(node: NodeReport, sample: NodeSample): Partial<NodeRe
   const delays = refineDelays(node, sample);
   if (traffic === null) return delays;
   const { utilization, intervals } = sample.simulated;
-  const halfWidth = utilization > 0 ? (intervals.utilization ?? 0) / utilization : 0;
+  const halfWidth = ratioOrZero(intervals.utilization ?? 0, utilization);
   return { exactness: simulatedAccuracy(sample.reason, halfWidth), ...traffic, ...delays };
 }
 

@@ -1,5 +1,6 @@
 import { type CallBytes, callBytes } from "#src/core/design/call-bytes.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
@@ -18,7 +19,7 @@ export function payloadsOf({ calls = 1, records = 1 }: Pick<Routine, "calls" | "
 /** Returns the mode used in reports, findings, and diagrams. A sync edge that sends only batches counts as async. */
 export function effectiveMode({ model, callsOfEdge }: CompiledDesign, edge: ResolvedEdge): ResolvedEdge["mode"] {
   if (edge.batch === 1 || edge.mode !== "synchronous") return edge.mode;
-  const routines = (callsOfEdge[edge.index] ?? []).map((call) => model.routines[model.calls[call]?.routine ?? -1]);
+  const routines = (callsOfEdge[edge.index] ?? []).map((call) => calledRoutine(model, call));
   const isOnlyBatches = routines.length > 0 && routines.every((routine) => routine?.operation === "write");
   return isOnlyBatches ? "asynchronous" : "synchronous";
 }

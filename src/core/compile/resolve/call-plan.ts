@@ -1,5 +1,6 @@
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { batchSize } from "./batches.ts";
 import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./cache-lookups.ts";
 import { type CallGroup, groupByOrder } from "./call-group.ts";
@@ -351,7 +352,7 @@ function lookupProgram(cacheEdge: CacheEdge, keys: number, hit: Program, miss: P
 
 function planGroup(edges: readonly ResolvedEdge[], context: PlanContext, outcomes: CacheOutcomes): Program {
   const syncEdges = edges.filter((edge) => callerWaits(edge, batchSize(edge, context.operation)));
-  const asyncEdges = edges.filter((edge) => !syncEdges.includes(edge));
+  const asyncEdges = excluding(edges, syncEdges);
   const branches = syncEdges.map((edge) => {
     const outcome = outcomes.get(edge.target.node.id);
     return outcome === undefined || meanCalls(edge, context.journeyId) !== 1

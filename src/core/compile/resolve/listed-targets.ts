@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { isListedWithout, type RouteCall } from "#src/core/design/route.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { journeyCallOf } from "./call-conditions.ts";
 import { callerWaits } from "./caller-waits.ts";
@@ -34,7 +34,7 @@ export function withTargetShares(
       return withCopies(weight === call.weight ? call : { ...call, weight, hasShare: true });
     });
   const explicit = targets.filter((call) => Number(call.calls) < 1);
-  const others = groupCopies(targets.filter((call) => !explicit.includes(call)).flatMap(withCopies));
+  const others = groupCopies(excluding(targets, explicit).flatMap(withCopies));
   const isByKey = source.kind.hashedKeys(source.rawSettings) !== null || shardsBehind(edges) !== null;
   const [weight, otherWeight] = new Set(others.map((group) => sumBy(group, (call) => call.weight)));
   const isEven = otherWeight === undefined && weight !== 0;

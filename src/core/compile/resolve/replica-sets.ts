@@ -3,6 +3,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/document.ts";
 import { formatReplicaSetName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
+import { filterKeys } from "#src/core/util/collections.ts";
 import { drawnReaders, hasDrawnStandby, replicatedShards, withoutReplacedStandbys } from "./replica-topology.ts";
 import type { Catalog, ResolvedNode } from "./resolved-design.ts";
 
@@ -98,8 +99,9 @@ const primaryOnlySettings: ReadonlySet<string> = new Set([
 ]);
 
 function resolveReplicaSet(database: ResolvedNode, index: number): ResolvedNode {
-  const rawSettings: Settings = Object.fromEntries(
-    Object.entries(database.node.settings ?? {}).filter(([setting]) => !primaryOnlySettings.has(setting)),
+  const rawSettings: Settings = filterKeys(
+    database.node.settings ?? {},
+    (setting) => !primaryOnlySettings.has(setting),
   );
   const kind = replicaKindOf(database.kind, replicasPerShardOf(database.settings));
   return {

@@ -1,6 +1,6 @@
 import { type CacheConfig, type ComputedCache, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { missDemand } from "#src/core/engine/caching/steady-cache.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, excluding } from "#src/core/util/collections.ts";
 import { readersAt } from "./read-write-operations.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
@@ -122,7 +122,7 @@ function resolveCache(
     content,
     computed: computeCacheMemoized(node, content, upstream?.computed ?? null, rate),
     behind,
-    independentOf: upstreamIds.filter((id) => !behind.includes(id)),
+    independentOf: excluding(upstreamIds, behind),
   };
 }
 

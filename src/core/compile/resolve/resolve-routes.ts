@@ -6,7 +6,7 @@ import { always, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { applicableEdges, meanCalls } from "./call-plan.ts";
 import { isListable, resolveListedCalls } from "./listed-calls.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
-import type { CallCondition, ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
+import { type CallCondition, outgoingEdges, type ResolvedDesign, type ResolvedEdge } from "./resolved-design.ts";
 
 /** A design whose edges reflect only their own settings. */
 type Graph = Pick<ResolvedDesign, "design" | "nodeById" | "outgoing">;
@@ -46,7 +46,7 @@ export function traceVisits(graph: Graph, journey: Journey): ReadonlyMap<number,
     const seen = visits.get(node?.index ?? -1)?.operations ?? [];
     if (node === undefined || seen.includes(operation)) continue;
     const operations = [...seen, operation];
-    const edges = graph.outgoing[node.index] ?? [];
+    const edges = outgoingEdges(graph, node);
     const listed = listedCalls(journey, node.node.id);
     const own = edgesForJourney(edges, journey.id);
     const calls = listed === null ? own : resolveListedCalls(graph, own, listed, operations);

@@ -241,3 +241,10 @@ export function nodeIndexOf({ nodeById }: Pick<ResolvedDesign, "nodeById">, id: 
 export function maxInstancesOf({ serving }: ResolvedNode): number {
   return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
 }
+
+export function outgoingEdges(
+  { outgoing }: Pick<ResolvedDesign, "outgoing">,
+  node: ResolvedNode,
+): readonly ResolvedEdge[] {
+  return outgoing[node.index] ?? [];
+}

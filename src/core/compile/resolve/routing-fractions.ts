@@ -5,7 +5,7 @@ import { upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-g
 import type { RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";
 import { bisect } from "#src/core/util/numbers.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { outgoingEdges, type ResolvedDesign, type ResolvedEdge, type ResolvedNode } from "./resolved-design.ts";
 
 /**
  * Returns each router target's long-run fraction of traffic, from the edge weights. If a hash router has no explicit
@@ -38,7 +38,7 @@ export function hashedKeysOf(
   if (node.kind.role === "router" || node.kind.role === "replica") return null;
   const nodeKeys = node.kind.hashedKeys(node.rawSettings);
   if (nodeKeys !== null || router === undefined) return nodeKeys;
-  const targets = new Set((resolved.outgoing[router.index] ?? []).map(({ primary }) => primary.index));
+  const targets = new Set(outgoingEdges(resolved, router).map(({ primary }) => primary.index));
   return targets.size === 1 ? router.kind.hashedKeys(router.rawSettings) : null;
 }
 

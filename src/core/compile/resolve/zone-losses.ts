@@ -7,7 +7,13 @@ import { modeledDesign } from "./modeled-design.ts";
 import { zoneAndRegion } from "./network-distance.ts";
 import { withReplicaSets } from "./replica-sets.ts";
 import { resolveDesign } from "./resolve-design.ts";
-import { type Catalog, type ResolvedDesign, type ResolvedNode, resolveNodes } from "./resolved-design.ts";
+import {
+  type Catalog,
+  outgoingEdges,
+  type ResolvedDesign,
+  type ResolvedNode,
+  resolveNodes,
+} from "./resolved-design.ts";
 import { activeShareIn, unitsIn } from "./zone-placement.ts";
 
 /** The effect of a zone outage on a node that a zone count spreads. */
@@ -68,7 +74,7 @@ export function zoneLosses(resolved: ResolvedDesign, zones: readonly string[]): 
     const inZones = isReplica ? Math.round(share * instances) : unitsIn(placement, zones, instances);
     const failed = lacksQuorum ? instances : inZones;
     if (failed === 0) return [];
-    const replicas = (resolved.outgoing[node.index] ?? []).filter(({ mode }) => mode === "replication");
+    const replicas = outgoingEdges(resolved, node).filter(({ mode }) => mode === "replication");
     const canFailOver =
       stopped.length === 0
         ? units - active > unitsIn(placement, zones, units - active, active) || (units > active && shifts.length > 1)

@@ -9,6 +9,7 @@ import {
   timeToOverflowMs,
 } from "#src/core/engine/messaging/backlog.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
@@ -73,8 +74,7 @@ export function backlogReportAt(
         (retentionMs === null || peak.maxDelayMs <= retentionMs),
     );
   const activeInstances =
-    modelStation.autoscaling?.maxInstances ??
-    (modelStation.servers * modelStation.queues) / (node.serving?.concurrency ?? 1);
+    modelStation.autoscaling?.maxInstances ?? serverCountOf(modelStation) / (node.serving?.concurrency ?? 1);
   return {
     brokers: unique(brokerEdges.map(({ source }) => source.node.id)),
     growthPerSecond: growth,

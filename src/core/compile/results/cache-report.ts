@@ -6,6 +6,7 @@ import { stampedeCalls } from "#src/core/engine/caching/stampede.ts";
 import { warmUpTime } from "#src/core/engine/caching/warm-up.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, groupBy, maxOf } from "#src/core/util/collections.ts";
@@ -91,7 +92,7 @@ function ratesAt(
   for (const edge of edgesByCache(resolved).get(node.node.id) ?? []) {
     if (edge.source === node) continue;
     for (const call of callsOfEdge[edge.index] ?? []) {
-      const routine = model.routines[model.calls[call]?.routine ?? -1];
+      const routine = calledRoutine(model, call);
       if (routine?.operation === "write")
         originWrites += payloadsOf(routine) * (solution.calls[call]?.attemptsPerSecond ?? 0);
     }

@@ -1,6 +1,7 @@
 import type { CallBytes } from "#src/core/design/call-bytes.ts";
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type {
   EdgeReport,
@@ -56,7 +57,7 @@ export function conditionReport(
   const { exceptions } = edge;
   const routed = followsRoutes(edge) && { followsRoutes: true as const };
   if (edge.condition === "miss" && edge.conditionInferred) {
-    const isWrite = (call: number) => model.routines[model.calls[call]?.routine ?? -1]?.operation === "write";
+    const isWrite = (call: number) => calledRoutine(model, call)?.operation === "write";
     const lookups = resolved.outgoing[edge.source.index]?.filter(({ cache }) => cache?.node.id === edge.of) ?? [];
     // Only a read that follows a cache read can depend on a miss.
     const [writesTarget, writesCache] = [[edge], lookups]
@@ -69,7 +70,7 @@ export function conditionReport(
     exceptions.size === 0
       ? []
       : (callsOfEdge[edge.index] ?? [])
-          .flatMap((call) => model.routines[model.calls[call]?.routine ?? -1] ?? [])
+          .flatMap((call) => calledRoutine(model, call) ?? [])
           .flatMap(({ journey, operation }) => (operation === "write" ? [] : [model.journeyIds[journey] ?? ""]));
   const [first] = readerIds;
   const defaultCondition =
@@ -106,7 +107,7 @@ export function edgePayloadRate(
   operation?: "read" | "write",
 ): number {
   const callsIn = (call: number): number => {
-    const routine = model.routines[model.calls[call]?.routine ?? -1];
+    const routine = calledRoutine(model, call);
     return operation === undefined || operation === routine?.operation ? payloadsOf(routine) : 0;
   };
   return sumBy(callsOfEdge[edge] ?? [], (call) => callsIn(call) * (solution.calls[call]?.attemptsPerSecond ?? 0));
@@ -119,7 +120,7 @@ export function edgeByteRate(
   direction: keyof CallBytes = "total",
 ): number {
   return sumBy(callsOfEdge[edge.index] ?? [], (call) => {
-    const routine = model.routines[model.calls[call]?.routine ?? -1];
+    const routine = calledRoutine(model, call);
     const bytes = payloadSizeOf(edge, routine)[direction];
     return bytes && bytes * payloadsOf(routine) * (solution.calls[call]?.attemptsPerSecond ?? 0);
   });
@@ -210,7 +211,7 @@ function callerInstancesOf(
 }
 
 function edgeResourceReport(station: StationResult): EdgeResourceReport {
-  const p99 = station.waitDistribution === null ? null : (quantiles(station.waitDistribution, [0.99])[0] ?? null);
+  const p99 = station.waitDistribution === null ? null : quantile(station.waitDistribution, 0.99);
   return {
     utilization: station.utilization,
     capacityPerSecond: finiteOrNull(station.capacityPerSecond),

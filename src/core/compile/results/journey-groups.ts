@@ -1,6 +1,6 @@
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { appendTo, ascending, getOrCreate, indexById } from "#src/core/util/collections.ts";
+import { appendTo, ascending, getOrCreate, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
@@ -38,7 +38,7 @@ export class JourneyGroups {
 
   /** Returns these nodes and all others whose load a change to them can affect. */
   affectedBy(nodes: readonly number[]): ReadonlySet<number> {
-    const groups = new Set(nodes.flatMap((node) => this.#groupOfNode.get(node) ?? []));
+    const groups = new Set(lookUpAll(this.#groupOfNode, nodes));
     return new Set([...nodes, ...[...groups].flatMap(({ visited }) => [...visited])]);
   }
 

@@ -12,7 +12,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { isAutoSized } from "../auto-size.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { isShardReplica } from "../resolve/replica-sets.ts";
-import type { ResolvedNode } from "../resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedNode } from "../resolve/resolved-design.ts";
 import { saturatedEdgeResourceOf } from "./edge-reports.ts";
 import { type BlockingCauses, nodeDemands } from "./node-demands.ts";
 import { operationRates } from "./operation-rates.ts";
@@ -106,7 +106,7 @@ function serverPoolUtilization(
   node: ResolvedNode,
 ): number {
   if (node.expectations.pooling === undefined) return 0;
-  const pools = (resolved.outgoing[node.index] ?? []).flatMap(
+  const pools = outgoingEdges(resolved, node).flatMap(
     ({ index }) => solution.stations[stationsOfEdge.get(index)?.pool ?? -1] ?? [],
   );
   return maxOf(pools, arrivalUtilization, 0);

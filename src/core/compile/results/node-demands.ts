@@ -4,6 +4,7 @@ import { callsOf, forEachStep, usesStation } from "#src/core/engine/flow/program
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Limiter, Program } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -229,7 +230,7 @@ function awaitedStations(model: AnalysisModel, stations: ReadonlySet<number>): R
       forEachStep(program, (step) => {
         if (usesStation(step)) found.add(step.station);
         for (const { call, isSync } of callsOf(step)) {
-          const callee = model.routines[model.calls[call]?.routine ?? -1];
+          const callee = calledRoutine(model, call);
           if (isSync && callee !== undefined) programs.add(callee.program);
         }
       });

@@ -1,4 +1,5 @@
 import type { Journey } from "#src/core/design/document.ts";
+import { queueCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { type FluidBacklog, fluidBacklog, type LoadPhase } from "#src/core/engine/queueing/fluid-backlog.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
@@ -53,8 +54,7 @@ export function peakBacklogReporter(
     const { offeredUtilization, arrivalsPerSecond, capacityPerSecond } = result;
     const demand = (prepared.unthrottled.arrivals[index] ?? 0) * solution.load;
     if (arrivalsPerSecond > demand * (1 + MAX_RETRY_FRACTION) || !Number.isFinite(offeredUtilization)) return null;
-    const maxQueued =
-      (station.queueLimit ?? Number.POSITIVE_INFINITY) * (station.dispatch === "shared-queue" ? 1 : station.queues);
+    const maxQueued = (station.queueLimit ?? Number.POSITIVE_INFINITY) * queueCountOf(station);
     if (offeredUtilization <= 1) {
       const bursts = shortBursts()[index];
       const backlog = bursts == null ? null : fluidBacklog(shortBurstPhases(bursts, offeredUtilization));

@@ -1,4 +1,4 @@
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond, maxAdmittedPerWindow } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import type { RateLimitReport } from "#src/core/results/analysis-report.ts";
@@ -17,7 +17,7 @@ export function rateLimitAt(compiled: CompiledDesign, solution: Solution, node: 
     const station = solution.stations[ref.station];
     if (station === undefined) throw new Error(`No station ${ref.station}`);
     const { policy, ratePerSecond, burst } = ref.limit;
-    const p99 = station.waitDistribution === null ? null : (quantiles(station.waitDistribution, [0.99])[0] ?? null);
+    const p99 = station.waitDistribution === null ? null : quantile(station.waitDistribution, 0.99);
     return {
       shaper: station,
       report: {

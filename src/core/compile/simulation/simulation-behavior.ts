@@ -14,7 +14,12 @@ import type {
 import type { CompiledDesign } from "../compile-design.ts";
 import { isPartitionedCache, siblingCacheShards } from "../link/rehashed-keys.ts";
 import { upstreamPolicyOf } from "../link/upstreams.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import {
+  outgoingEdges,
+  type ResolvedDesign,
+  type ResolvedEdge,
+  type ResolvedNode,
+} from "../resolve/resolved-design.ts";
 
 /**
  * Builds the time-dependent settings that only the simulator uses, with the model's node, edge, and journey indices.
@@ -34,7 +39,7 @@ export function simulationBehavior(
       nodeBehavior(node, {
         detectionMs: detectionMs.get(node.index) ?? 0,
         returnMs: returnMs.get(node.index) ?? 0,
-        replicas: (resolved.outgoing[node.index] ?? []).filter(({ mode }) => mode === "replication").length,
+        replicas: outgoingEdges(resolved, node).filter(({ mode }) => mode === "replication").length,
         partitioning: partitions.get(node.index)?.partitioning,
         isFlushed: mayEmptyCaches || flushed.has(node.index),
         shards: mayHaveFailures ? shardsOf(resolved, node) : undefined,

@@ -1,4 +1,5 @@
 import { byDefinition, type SettingSource } from "#src/core/design/setting-builders.ts";
+import { filterKeys } from "#src/core/util/collections.ts";
 import type { Preset, PresetRow } from "../kind.ts";
 import { productName } from "../product-name.ts";
 
@@ -79,8 +80,7 @@ export function splitPresets(
     const hasSpeed = speedSettings.some((key) => key !== "cpusPerInstance" && key in settings);
     if (known !== undefined || (productId === undefined && (needsProductId || !hasSpeed))) return { ...row, source };
     const [id, name] = [String(productId ?? row.id), productName(row.title).replace(/ on \d+ nodes$/, "")];
-    const filter = (keep: (key: string) => boolean) =>
-      Object.fromEntries(Object.entries(settings).filter(([key]) => keep(key)));
+    const filter = (keep: (key: string) => boolean) => filterKeys(settings, (key) => keep(key));
     const defaults = filter((key) => speedSettings.includes(key) || traitSettings.includes(key));
     products.push(product(id, products.some(({ title }) => title === name) ? row.title : name, defaults, source));
     return { ...row, source, settings: { productId: id, ...filter((key) => !speedSettings.includes(key)) } };

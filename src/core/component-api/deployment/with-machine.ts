@@ -1,4 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
+import { filterKeys } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "../kind.ts";
 import { findReleasedPreset } from "./released-presets.ts";
 
@@ -17,7 +18,7 @@ export function withMachine(kind: ComponentKind, settings: Settings, choice: Mac
   );
   return {
     ...(Object.fromEntries(inputs) as Settings),
-    ...Object.fromEntries(Object.entries(settings).filter(([key]) => !replaced.includes(key))),
+    ...filterKeys(settings, (key) => !replaced.includes(key)),
     ...(typeof choice === "string" ? choice !== "" && { machine: choice } : choice),
   };
 }

@@ -1,3 +1,4 @@
+import { isSubset } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import speedClasses from "./hosted-models.json" with { type: "json" };
 
@@ -66,12 +67,9 @@ export function findHostedModel(text: string): HostedModel | null {
   const named = all.filter((word) => vocabulary.has(word) || unlisted.test(word) || /^[ov]?\d/.test(word));
   const find = (wanted: readonly string[], isEligible: (row: (typeof rows)[number]) => boolean) => {
     const matches = rows.filter(
-      (row) =>
-        isEligible(row) &&
-        row.words.includes("embed") === isEmbedding &&
-        wanted.every((word) => row.words.includes(word)),
+      (row) => isEligible(row) && row.words.includes("embed") === isEmbedding && isSubset(wanted, row.words),
     );
-    return (matches.find(({ words }) => words.every((word) => wanted.includes(word))) ?? matches[0])?.model;
+    return (matches.find(({ words }) => isSubset(words, wanted)) ?? matches[0])?.model;
   };
   // A host prices Llama mostly by size, so another version on the same host is the closest match.
   const unversioned = named.includes("llama") ? named.filter((word) => !/^([\d.]+|turbo)$/.test(word)) : named;

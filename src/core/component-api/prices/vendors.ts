@@ -1,12 +1,12 @@
 import type { Vendor } from "#src/core/design/prices.ts";
-import { byDefinition, choice } from "#src/core/design/setting-builders.ts";
+import { byDefinition, choice, notSetChoice } from "#src/core/design/setting-builders.ts";
 import type { Preset } from "../kind.ts";
 
 export const vendor = choice({
   title: "Vendor",
   default: "not-stated",
   choices: [
-    { value: "not-stated", title: "Not set" },
+    notSetChoice,
     { value: "aws", title: "AWS" },
     { value: "google-cloud", title: "Google Cloud" },
     { value: "azure", title: "Azure" },

@@ -1,4 +1,4 @@
-import { definedFields, idsOf, indexById, minBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, excluding, idsOf, indexById, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { omit, put } from "../commands/command-result.ts";
@@ -59,7 +59,7 @@ function placeGroup(design: Design, group: DesignNode, members: SiblingSet, isCo
   const central = minBy(members, (one) =>
     sumBy(members, (other) => manhattanDistance(positionOf(one), positionOf(other))),
   );
-  const others = indexById([...design.nodes.values()].filter((node) => !members.includes(node)));
+  const others = indexById(excluding([...design.nodes.values()], members));
   const vacated = members.map(({ id }) => ({ x: 0, y: 0, ...absolutePosition(design, id), ...nodeSize }));
   // Collapsing an empty group of a component's size makes space for the taller card.
   const standIn = { ...design, nodes: put(others, { ...group, position: positionOf(central), size: nodeSize }) };

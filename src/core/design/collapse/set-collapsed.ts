@@ -2,8 +2,7 @@ import { addTo, descending, idsOf } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import { annotationSize } from "../geometry/annotation-text.ts";
-import type { Box, Size } from "../geometry/box.ts";
-import { zeroPoint } from "../geometry/box.ts";
+import { type Box, bottomOf, rightOf, type Size, zeroPoint } from "../geometry/box.ts";
 import { shownSize } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize } from "../node-sizes.ts";
@@ -109,8 +108,8 @@ function levelItemOf(annotation: Annotation): readonly LevelItem[] {
 function enclosingSize(size: Size, members: readonly Box[]): Size {
   let { width, height } = size;
   for (const box of members) {
-    if (box.x + box.width > size.width) width = Math.max(width, box.x + box.width + containerPadding.side);
-    if (box.y + box.height > size.height) height = Math.max(height, box.y + box.height + containerPadding.bottom);
+    if (rightOf(box) > size.width) width = Math.max(width, rightOf(box) + containerPadding.side);
+    if (bottomOf(box) > size.height) height = Math.max(height, bottomOf(box) + containerPadding.bottom);
   }
   return { width, height };
 }

@@ -1,4 +1,4 @@
-import { definedFields, groupBy, nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, filterKeys, groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
@@ -97,7 +97,7 @@ export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindD
   });
   const swapped = { ...withEnds(omit(edge, "settings"), target, source), ...geometry };
   const droppedNames = findDroppedSettings(design, edge);
-  const remaining: Settings = Object.fromEntries(Object.entries(settings).filter(([name]) => !droppedNames.has(name)));
+  const remaining: Settings = filterKeys(settings, (name) => !droppedNames.has(name));
   const changed: DesignEdge = {
     ...swapped,
     ...definedFields({ settings: nonEmpty(remaining) }),

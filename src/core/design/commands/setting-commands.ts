@@ -15,11 +15,7 @@ import { type Traits, type TraitTable, traitsSchema } from "../traits.ts";
 import { applyIfValid, checkRecord, omit, put, recordPath, rejectUnknownId, withField } from "./command-result.ts";
 import { updateRecord, withRecord } from "./edit-record.ts";
 
-export interface SetSettingArgs {
-  readonly id: string;
-  readonly key: string;
-  /** `undefined` resets the setting to its default. */
-  readonly value: JsonValue | undefined;
+export interface SetSettingArgs extends SetEdgeSettingArgs {
   readonly kinds: KindDirectory;
 }
 

@@ -1,4 +1,4 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 
@@ -53,7 +53,7 @@ export class BoxIndex {
   findIntersecting(area: Area): readonly Box[] {
     const keys = cellsOf(area);
     if (keys === null) return this.#all.filter((box) => intersectsArea(box, area));
-    const found = new Set([...this.#oversized, ...keys.flatMap((key) => this.#cells.get(key) ?? [])]);
+    const found = new Set([...this.#oversized, ...lookUpAll(this.#cells, keys)]);
     return [...found]
       .filter((index) => this.#intersects(index, area))
       .sort((first, second) => first - second)

@@ -61,6 +61,14 @@ export function offsetBetween(from: Position, to: Position): Position {
   return { x: to.x - from.x, y: to.y - from.y };
 }
 
+export function rightOf({ x, width }: Box): number {
+  return x + width;
+}
+
+export function bottomOf({ y, height }: Box): number {
+  return y + height;
+}
+
 export function bottomRightOf({ x, y, width, height }: Box): Position {
   return { x: x + width, y: y + height };
 }

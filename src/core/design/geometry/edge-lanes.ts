@@ -88,10 +88,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
     }
   }
   const bundles = new Map<number, MovableSegment[]>();
-  for (const [index, segment] of segments.entries()) {
-    const root = rootOf(index);
-    appendTo(bundles, root, segment);
-  }
+  for (const [index, segment] of segments.entries()) appendTo(bundles, rootOf(index), segment);
   return [...bundles.values()].filter((bundle) => bundle.length > 1);
 }
 

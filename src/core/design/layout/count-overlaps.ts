@@ -1,8 +1,9 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import { type Box, boxBetween, overlaps, segmentsAlong } from "../geometry/box.ts";
 
 export function countOverlaps(box: Box, others: readonly Box[]): number {
-  return others.reduce((count, other) => count + Number(overlaps(box, other)), 0);
+  return sumBy(others, (other) => Number(overlaps(box, other)));
 }
 
 /** Returns the segments of an elbow route as boxes without thickness. */

@@ -1,6 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, Position } from "../document.ts";
-import type { Box } from "../geometry/box.ts";
+import { type Box, bottomOf, rightOf } from "../geometry/box.ts";
 import { touchesShape } from "../style/shapes.ts";
 
 export type FlowDirection = "right" | "down";
@@ -17,8 +17,8 @@ export function headingsOf(design: Design, boxes: ReadonlyMap<string, Box>): rea
     const [from, to] = endpointsInLayoutOrder(design, edge).map((id) => boxes.get(id));
     if (from === undefined || to === undefined) return [];
     return {
-      x: Number(to.x >= from.x + from.width) - Number(from.x >= to.x + to.width),
-      y: Number(to.y >= from.y + from.height) - Number(from.y >= to.y + to.height),
+      x: Number(to.x >= rightOf(from)) - Number(from.x >= rightOf(to)),
+      y: Number(to.y >= bottomOf(from)) - Number(from.y >= bottomOf(to)),
     };
   });
 }

@@ -1,4 +1,4 @@
-import { lookUpAll } from "#src/core/util/collections.ts";
+import { excluding, lookUpAll } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, Position } from "../document.ts";
 import { type Box, boxBetween, containsBox, expandBox, overlaps } from "../geometry/box.ts";
@@ -76,7 +76,7 @@ export function placeNotes(
       );
     };
     const own = containers.filter(({ id }) => belongsIn(design, annotation, id, oldBoxes)).map((group) => group.box);
-    const obstacles = [...solids, ...groups.filter((group) => !own.includes(group))];
+    const obstacles = [...solids, ...excluding(groups, own)];
     // An arrow needs more space than a leader line.
     if (subject && !annotation.pinnedTo) obstacles.push(expandBox(subject, spotGap));
     const spot = findClearSpot(box, obstacles, costOf, own);

@@ -1,4 +1,5 @@
 import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens } from "marked";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { StyleValue } from "../style/style.ts";
 
 /** Text in one style. It's never markup. */
@@ -156,7 +157,7 @@ export function plainText(markdown: string): string {
 function blocksToText(blocks: readonly Block[]): string {
   const lines = blocks.flatMap((block) => {
     if (block.type === "list") return block.items.map((item) => `${item.marker} ${blocksToText(item.blocks)}`);
-    if (block.type === "table") return block.rows.map((row) => row.map(textOf).filter(Boolean).join(", "));
+    if (block.type === "table") return block.rows.map((row) => joinNonEmpty(row.map(textOf), ", "));
     return textOf(block.spans);
   });
   return lines.join("\n");

@@ -10,7 +10,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { isCacheCondition, kindOfNode } from "#src/core/design/queries.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { excluding, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
 import { handledByOf } from "./handled-by.ts";
@@ -44,7 +44,7 @@ export function listCalls(
       (id) => kindOfNode(design, catalog, id)?.role === "cache",
     );
   const remaining = cacheIds(changed);
-  const removed = cacheIds(before).filter((id) => !remaining.includes(id));
+  const removed = excluding(cacheIds(before), remaining);
   const lostCache = ({ condition, of }: RouteCall): boolean =>
     isCacheCondition(condition) &&
     (of === undefined ? removed.length > 0 && remaining.length === 0 : removed.includes(of));

@@ -1,4 +1,4 @@
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 
 /**
  * Distribution of the time that an entry stays cached after a miss: `minimum`, plus (with `probability`) an exponential
@@ -88,7 +88,7 @@ export function staleHitFraction(residence: Residence, writeRate: number): numbe
   if (meanTime === Number.POSITIVE_INFINITY) return 1;
   const { minimum, probability, mean, limit } = residence;
   const fixedTerm = -Math.expm1(-writeRate * minimum) / writeRate;
-  const decayRate = writeRate + (mean > 0 ? 1 / mean : 0);
+  const decayRate = writeRate + ratioOrZero(1, mean);
   const tailTerm =
     probability === 0 || mean === 0
       ? 0

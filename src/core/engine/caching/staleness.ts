@@ -1,3 +1,4 @@
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { DemandClass } from "./cache-demand.ts";
 import { meanAgeAtHit, staleHitFraction } from "./residence-time.ts";
 import type { SteadyCache } from "./steady-cache.ts";
@@ -38,5 +39,5 @@ export function stalenessOf(
     stale += hit * staleHitFraction(residence, (popularity[index]?.rate ?? 0) * writeRate);
     age += hit * meanAgeAtHit(residence);
   });
-  return { staleReadFraction: requests > 0 ? stale / requests : 0, meanAge: hits > 0 ? age / hits : 0 };
+  return { staleReadFraction: ratioOrZero(stale, requests), meanAge: ratioOrZero(age, hits) };
 }

@@ -1,4 +1,4 @@
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import { type DemandClass, sumOverKeys, totalRate } from "./cache-demand.ts";
 import { fifo } from "./fifo.ts";
 import { absentKey, type Eviction, type KeyModel, type KeyState, type TimeToLive } from "./key-state.ts";
@@ -95,7 +95,7 @@ function refreshWindowOf({ expiry, refreshWindow }: CacheRules): readonly [life:
 /** Combines the effects of limited capacity and of a TTL with refresh-ahead by taking the lower hit ratio. */
 function combineLimits(byCapacity: KeyState, refreshed: KeyState): KeyState {
   const hitRatio = Math.min(byCapacity.hitRatio, refreshed.hitRatio);
-  const scale = refreshed.hitRatio > 0 ? hitRatio / refreshed.hitRatio : 0;
+  const scale = ratioOrZero(hitRatio, refreshed.hitRatio);
   return { occupancy: hitRatio, hitRatio, minInterarrival: 0, refreshRatio: refreshed.refreshRatio * scale };
 }
 

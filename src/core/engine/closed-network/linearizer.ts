@@ -1,4 +1,4 @@
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import { erlangC } from "../queueing/erlang-formulas.ts";
 import { meanMixedWait, meanWaitFromQueueLength, RESIDUAL_FADE_EXPONENT } from "./finite-source-wait.ts";
 import type { MulticlassNetwork, MulticlassSolution, SharedStation } from "./multiclass-network.ts";
@@ -190,7 +190,7 @@ function averageWait({ classes, stations }: MulticlassNetwork, core: CoreSolutio
     totalRate += rate;
     sum += rate * (core.waitMs[classIndex]?.[index] ?? 0);
   });
-  return totalRate > 0 ? sum / totalRate : 0;
+  return ratioOrZero(sum, totalRate);
 }
 
 function computeStationWait(

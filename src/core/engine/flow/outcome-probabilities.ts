@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import { countStationsAndLanes } from "../model/priority-lanes.ts";
@@ -79,7 +80,7 @@ export function relaxToward(current: OutcomeProbabilities, next: OutcomeProbabil
 export function flattenOutcomes(conditions: OutcomeProbabilities): Float64Array {
   const { completed, rejected, passed, succeeded, failed, attempts } = conditions;
   const rows = [completed, rejected, passed, succeeded, failed, attempts];
-  const vector = new Float64Array(rows.reduce((sum, { length }) => sum + length, 0));
+  const vector = new Float64Array(sumBy(rows, ({ length }) => length));
   let offset = 0;
   for (const row of rows) {
     vector.set(row, offset);

@@ -1,4 +1,5 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { type BranchOutcome, parallelOutcome } from "./parallel-outcome.ts";
@@ -145,7 +146,7 @@ export class ProgramFlow {
       branchOutcomes.push({
         absent,
         succeeded: runs > 0 ? Math.max(0, succeeded - absent) / runs : 1,
-        failed: runs > 0 ? this.failed / rate / runs : 0,
+        failed: ratioOrZero(this.failed / rate, runs),
       });
     }
     const { succeeded, failed } = parallelOutcome(branchOutcomes, needed);

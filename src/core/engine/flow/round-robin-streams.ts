@@ -1,5 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
+import { calledRoutine } from "../model/model-queries.ts";
 import { callsOf, childSteps, forEachStep, usesStation } from "./program-walk.ts";
 import type { Traffic } from "./traffic-equations.ts";
 
@@ -25,7 +26,7 @@ export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, rea
       if (step.op !== "route" || step.policy !== "round-robin") return;
       for (const { fraction, step: option } of step.options) {
         const call = onlyCall(option);
-        const target = call === null ? undefined : model.routines[model.calls[call]?.routine ?? -1];
+        const target = call === null ? undefined : calledRoutine(model, call);
         const station = target === undefined ? null : firstStation(target.program);
         if (call === null || station === null) continue;
         const byRouter = byStation.get(station) ?? new Map<number, { calls: Set<number>; share: number }>();

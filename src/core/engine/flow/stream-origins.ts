@@ -1,5 +1,5 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
@@ -214,7 +214,7 @@ function substituteEntry(exit: OriginMix, mix: OriginMix): OriginMix {
 }
 
 function mergeStreams(streams: readonly Stream[]): Stream {
-  return { mix: mergeMixes(streams), rate: streams.reduce((sum, { rate }) => sum + rate, 0) };
+  return { mix: mergeMixes(streams), rate: sumBy(streams, ({ rate }) => rate) };
 }
 
 function mergeMixes(streams: readonly Stream[]): OriginMix {

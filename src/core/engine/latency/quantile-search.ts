@@ -1,4 +1,4 @@
-import { firstInteger } from "#src/core/util/numbers.ts";
+import { firstInteger, ratioOrZero } from "#src/core/util/numbers.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { TailSampler } from "./tail-sampler.ts";
 
@@ -155,7 +155,7 @@ export class QuantileSearch {
 
   private evaluate(ms: number): Sample {
     const found = this.sampler.withDensity(ms);
-    const sample = { ms, logTail: Math.log(found.tail), slope: found.tail > 0 ? -found.density / found.tail : 0 };
+    const sample = { ms, logTail: Math.log(found.tail), slope: ratioOrZero(-found.density, found.tail) };
     const index = this.samples.findIndex((other) => other.ms > ms);
     this.samples.splice(index < 0 ? this.samples.length : index, 0, sample);
     return sample;

@@ -1,3 +1,4 @@
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { type PopulationMetrics, queueLengthAt, throughputOf } from "./flow-equivalent-server.ts";
 import type { LayeredStation, Pool } from "./layered-station.ts";
 
@@ -43,7 +44,7 @@ export function computeDispersion(
   const totalQueueGrowth = queueGrowth.reduce((sum, growth) => sum + growth, 0);
   const queuedFraction = totalQueueGrowth > 0 ? 1 - throughputGain * cycleMs : 0;
   const fractionAt = (stationIndex: number): number =>
-    totalQueueGrowth > 0 ? (queuedFraction * (queueGrowth[stationIndex] ?? 0)) / totalQueueGrowth : 0;
+    ratioOrZero(queuedFraction * (queueGrowth[stationIndex] ?? 0), totalQueueGrowth);
   const base = (1 - queuedFraction) / cycleMs;
   const sensitivities = new Map([[pool.stationIndex, base]]);
   let variance = base * base * varianceOf(pool);

@@ -7,6 +7,7 @@ import { uniformDistribution } from "../latency/uniform-distribution.ts";
 import { approximation, exact } from "../model/accuracy.ts";
 import type { Batching } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { serverCountOf } from "../model/model-queries.ts";
 import { groupQueuesByLoad } from "../queueing/balancing/group-queues-by-load.ts";
 import { conditionalWaitScv } from "../queueing/mg1.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
@@ -57,7 +58,7 @@ export function solveBatchStation(load: StationLoad, batch: Batching): StationSo
   const shared = load.dispatch === "shared-queue" || load.queues === 1;
   const split = load.dispatch === "random" || load.dispatch === "hash" ? (load.shares ?? []) : [];
   const groups = shared ? [{ fraction: 1, count: 1 }] : groupQueuesByLoad(split, load.queues);
-  const servers = shared ? load.servers * load.queues : load.servers;
+  const servers = shared ? serverCountOf(load) : load.servers;
   const queueGroups: readonly BatchQueueGroup[] = groups.map(({ fraction, count }) => ({
     fraction: fraction * count,
     ratePerSecond: arrivalRatePerSecond * fraction * count,
@@ -73,7 +74,7 @@ export function solveBatchStation(load: StationLoad, batch: Batching): StationSo
     sumBy(queueGroups, (group) => group.fraction * (group.solved === null ? 1 : metric(group.solved)));
   const meanWaitMs = saturated ? null : weighted((solved) => solved.meanWaitMs);
   const distributions = saturated ? null : buildDistributions(queueGroups, load.serviceVariability);
-  const totalServers = load.servers * load.queues;
+  const totalServers = serverCountOf(load);
   const busy = sumBy(queueGroups, (group) => group.solved?.busyServers ?? group.servers);
   return {
     offeredUtilization: (arrivalRatePerSecond * serviceTimeMs) / (1000 * totalServers),

@@ -1,5 +1,6 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { queueCountOf } from "../model/model-queries.ts";
 import { cobhamWaitDistribution } from "./priority-wait-distribution.ts";
 import { type StationLoad, type StationSolution, solveStation } from "./solve-station.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
@@ -42,10 +43,6 @@ export function solvePriorityQueue(
   const hasDrops = droppedFraction > NEGLIGIBLE || (!fcfs.saturated && fcfs.offeredUtilization >= 1);
   const solved = hasDrops ? solveWithDrops(load, fcfs, classLoads) : solveWithoutDrops(load, fcfs, classLoads);
   return classLoads.map(([, work], priority) => (work > 0 ? solved(priority) : fcfsResult));
-}
-
-function queueCountOf({ dispatch, queues }: StationLoad): number {
-  return dispatch === "shared-queue" ? 1 : queues;
 }
 
 /** While all of a queue's servers are busy, they act as one server that's faster by this factor. */

@@ -3,7 +3,6 @@ import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
 import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { hyperexponentialDistribution, serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { hyperexponentialWaitPhases } from "./mg1-wait-distribution.ts";
 import {
@@ -14,14 +13,9 @@ import {
 } from "./mmc-processor-sharing.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-export interface ProcessorSharingStats {
-  readonly servers: number;
+export interface ProcessorSharingStats extends ProcessorSharingQueue {
   /** Arrival rate times mean service time. For non-Poisson arrivals, it's the Poisson load with the same `slowdown`. */
   readonly offeredLoad: number;
-  readonly queueLimit: number | null;
-  readonly scalability: Scalability | null;
-  /** Number of identical instances that provide the servers. */
-  readonly instances: number;
   /** Mean sojourn time over mean service time (1 or more). It doesn't depend on request size. */
   readonly slowdown: number;
   /** Probability that an arrival finds all servers busy. */

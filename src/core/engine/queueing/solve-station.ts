@@ -6,6 +6,7 @@ import { serviceTimeDistribution } from "../latency/service-time-distribution.ts
 import { type Accuracy, exact } from "../model/accuracy.ts";
 import type { Dispatch, Scalability, Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { serverCountOf } from "../model/model-queries.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import type { QueueDistributions } from "./queue-distributions.ts";
 import { NO_QUEUEING, type SolvedQueues, solveStationQueues } from "./solve-station-queues.ts";
@@ -161,7 +162,7 @@ function idleStation(
 
 function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationSolution {
   const { arrivalRatePerSecond, serviceTimeMs } = load;
-  const totalServers = load.servers * load.queues;
+  const totalServers = serverCountOf(load);
   const serviceSeconds = serviceTimeMs / 1000;
   let [accepted, completed, delayed, waitedMs, sustained] = [0, 0, 0, 0, 0];
   let [rejected, abandoned, busy, served] = [0, 0, 0, 0];

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 import { structurePostOrder } from "./structure-post-order.ts";
 
@@ -42,9 +43,6 @@ function atLeastOf(needed: number, terms: readonly ProbabilityRange[]): Probabil
   return {
     low: lows.slice(0, needed).reduce((product, low) => product * low, 1),
     // For a single term, skip the rounding error of 1 − (1 − p).
-    high: Math.min(
-      1,
-      ...(oneOf.length === 1 ? oneOf : [-Math.expm1(oneOf.reduce((sum, high) => sum + Math.log1p(-high), 0))]),
-    ),
+    high: Math.min(1, ...(oneOf.length === 1 ? oneOf : [-Math.expm1(sumBy(oneOf, (high) => Math.log1p(-high)))])),
   };
 }

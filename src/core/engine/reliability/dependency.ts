@@ -1,4 +1,4 @@
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, idsOf, sum } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 
@@ -63,7 +63,7 @@ export class DependencyGraph {
     for (const { weight, needs } of options) if (weight > 0) addTo(merged, needs, weight);
     const of = [...merged.keys()];
     if (of.length < 2) return of[0] ?? this.always;
-    const total = [...merged.values()].reduce((sum, weight) => sum + weight, 0);
+    const total = sum([...merged.values()]);
     const weights = [...merged.values()].map((weight) => weight / total);
     return this.intern({ op: "mix", weights, of }, weights.join());
   }
@@ -140,7 +140,7 @@ export class DependencyGraph {
   }
 
   private intern(term: DependencyTerm, parameters: string | number = ""): Dependency {
-    const key = `${term.op} ${parameters} ${term.of.map(({ id }) => id).join()}`;
+    const key = `${term.op} ${parameters} ${idsOf(term.of).join()}`;
     const existing = this.byKey.get(key);
     if (existing !== undefined) return existing;
     const own = term.op === "component" ? 1n << BigInt(term.component) : 0n;

@@ -1,3 +1,4 @@
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ProbabilityRange } from "./availability-bounds.ts";
 import { type Dependency, requiredTermsOf, termsOf } from "./dependency.ts";
@@ -55,7 +56,7 @@ export class RequestFailures {
 
   /** Returns the fraction of requests that fail while exactly these components are down. */
   whileDown(components: readonly number[]): number {
-    const down = components.flatMap((component) => this.positionOfComponent.get(component) ?? []);
+    const down = lookUpAll(this.positionOfComponent, components);
     if (down.length === 0) return this.baseline;
     return down.some((position) => this.required.has(this.terms[position])) ? 1 : this.evaluateWith(this.allUp, down);
   }

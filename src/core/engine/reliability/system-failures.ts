@@ -1,4 +1,4 @@
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { StructureFunction } from "../model/reliability.ts";
@@ -109,9 +109,9 @@ export class SystemFailures {
     const probabilities = nodeProbabilities(diagram.table, root, this.levelProbabilities, this.reached);
     this.unavailability = probabilities[root] ?? 0;
     this.birnbaumAt = birnbaumImportances(diagram.table, root, this.levelProbabilities, probabilities, this.reached);
-    this.failuresPerHour = order.reduce(
-      (sum, component, level) => sum + (this.birnbaumAt[level] ?? 0) * (metrics[component]?.failuresPerHour ?? 0),
-      0,
+    this.failuresPerHour = sumBy(
+      order,
+      (component, level) => (this.birnbaumAt[level] ?? 0) * (metrics[component]?.failuresPerHour ?? 0),
     );
   }
 

@@ -1,3 +1,5 @@
+import { rotateLeft } from "#src/core/util/random.ts";
+
 /**
  * Identifies an independent random number sequence (stream). Each stream depends only on its key, so adding a stream
  * doesn't change the others. Two variants of a design therefore get the same random numbers, which reduces noise when
@@ -12,10 +14,6 @@ export interface StreamKey {
   readonly owner: string;
   /** The quantity being sampled, such as "service time". */
   readonly purpose: string;
-}
-
-function rotateLeft(bits: number, by: number): number {
-  return (bits << by) | (bits >>> (32 - by));
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Autoscaling, Station } from "../model/analysis-model.ts";
+import { queueCountOf } from "../model/model-queries.ts";
 import type { Code } from "./bytecode/instructions.ts";
 import * as operation from "./kernel/operations.ts";
 import { policyCodes } from "./kernel-codes.ts";
@@ -57,10 +58,6 @@ function writeServers(plan: PlanWriter, station: Station, isBlocking: boolean): 
   // Batching doesn't apply to servers that use blocking I/O or time slicing.
   const batch = isBlocking || isProcessorSharing ? undefined : station.batch;
   plan.put(batch?.size ?? 0, batch?.lingerMs ?? 0, batch?.fixedMs ?? 0);
-}
-
-function queueCountOf({ dispatch, queues }: Station): number {
-  return dispatch === "shared-queue" ? 1 : queues;
 }
 
 /** Serializes a resource's load balancing weights and autoscaling settings. */

@@ -1,8 +1,9 @@
 import { usesStation } from "#src/core/engine/flow/program-walk.ts";
-import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero, roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
+import { calledRoutine } from "../model/model-queries.ts";
 import type { StationResult } from "../model/solution.ts";
 import { groupedTrafficErrors, shapedTrafficErrors } from "./arrival-errors.ts";
 import { meanDurationMs } from "./closed-journeys.ts";
@@ -90,7 +91,7 @@ class CaveatAccumulator {
   }
 
   get caveat(): AccuracyCaveat | null {
-    const errorPercent = this.total > 0 ? this.sum / this.total : 0;
+    const errorPercent = ratioOrZero(this.sum, this.total);
     return this.dominant === null || errorPercent < MIN_ERROR_PERCENT ? null : { ...this.dominant, errorPercent };
   }
 }
@@ -253,7 +254,7 @@ export class AccuracyCaveats {
     const signatures = options.map(({ fraction, step }) => {
       const call =
         step.op === "call" ? step.call : step.op === "repeat" && step.step.op === "call" ? step.step.call : -1;
-      const node = model.routines[model.calls[call]?.routine ?? -1]?.node ?? -1;
+      const node = calledRoutine(model, call)?.node ?? -1;
       const station = model.stations.find((one) => one.node === node && one.edge === null);
       return JSON.stringify([fraction, station && { ...station, node: 0 }]);
     });

@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { arrivalGroups } from "../flow/arrival-groups.ts";
 import { streamOrigins } from "../flow/stream-origins.ts";
@@ -72,5 +73,5 @@ export function distanceFromExponential(prepared: PreparedModel, index: number, 
 }
 
 export function rejectedFractionOf({ rejectedPerSecond, arrivalsPerSecond }: StationResult): number {
-  return arrivalsPerSecond > 0 ? rejectedPerSecond / arrivalsPerSecond : 0;
+  return ratioOrZero(rejectedPerSecond, arrivalsPerSecond);
 }

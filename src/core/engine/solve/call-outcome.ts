@@ -1,3 +1,4 @@
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { meanAttempts } from "../flow/outcome-probabilities.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { type Completion, completedWithin } from "../latency/completed-within.ts";
@@ -91,9 +92,7 @@ function admittedOutcome(site: CallSite, target: Outcome): CallOutcome {
 /** Returns the mean time until a success or failure, excluding requests with unbounded latency. */
 function meanResultMs({ succeeded, distribution, failed, failureDistribution }: Outcome): number {
   const total = succeeded + failed;
-  return total > 0
-    ? (succeeded * (distribution?.meanMs ?? 0) + failed * (failureDistribution?.meanMs ?? 0)) / total
-    : 0;
+  return ratioOrZero(succeeded * (distribution?.meanMs ?? 0) + failed * (failureDistribution?.meanMs ?? 0), total);
 }
 
 function withNetwork(target: Outcome, networkMs: number): Outcome {

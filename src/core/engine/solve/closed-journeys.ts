@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { callsOf, forEachStep, isFork, someStep } from "../flow/program-walk.ts";
@@ -296,16 +297,16 @@ interface IterationState {
  */
 function visitedStations(iterationState: IterationState): readonly VisitedStation[] {
   const { prepared, evaluation, openTraffic, visits, cycles, bounds, users, waits } = iterationState;
-  const total = users.reduce((sum, count) => sum + count, 0);
+  const total = sumBy(users, (count) => count);
   const candidates = prepared.model.stations.flatMap((station, index) => {
     const isVisited = visits.some(({ sync }) => (sync[index] ?? 0) > 0);
     const state = evaluation.stations[index];
     const meanServiceMs = state?.meanServiceMs ?? 0;
     if (!isVisited || state === undefined || !Number.isFinite(meanServiceMs) || meanServiceMs <= 0) return [];
     if (station.patienceMs !== null) return [];
-    const asyncPerMs = visits.reduce(
-      (sum, { sync, all }, classIndex) => sum + (cycles[classIndex] ?? 0) * ((all[index] ?? 0) - (sync[index] ?? 0)),
-      0,
+    const asyncPerMs = sumBy(
+      visits,
+      ({ sync, all }, classIndex) => (cycles[classIndex] ?? 0) * ((all[index] ?? 0) - (sync[index] ?? 0)),
     );
     const totalOpenPerMs = (openTraffic.arrivals[index] ?? 0) / 1000 + Math.max(0, asyncPerMs);
     // Open traffic delays no one behind a pool that's too small to fill the station.
@@ -320,12 +321,11 @@ function visitedStations(iterationState: IterationState): readonly VisitedStatio
   return candidates.map(({ index, station, state, openPerMs }): VisitedStation => {
     const bound = bounds[index] ?? Number.POSITIVE_INFINITY;
     const blockedVisits = visitsWhileBlocked(iterationState, index);
-    const waiting = candidates.reduce(
-      (sum, { index: other, state: { meanServiceMs } }) =>
-        sum +
+    const waiting = sumBy(
+      candidates,
+      ({ index: other, state: { meanServiceMs } }) =>
         (blockedVisits?.[other] ?? 0) *
-          ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
-      0,
+        ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
     );
     const isShared = station.discipline !== "first-come";
     const { scalability, servers: instanceServers } = station;
@@ -355,10 +355,9 @@ function visitsWhileBlocked(
   const sum = new Float64Array(prepared.model.stations.length);
   let totalRate = 0;
   for (const { step } of holds) {
-    const rate = visits.reduce(
-      (total, { syncByStep }, classIndex) =>
-        total + Math.max(cycles[classIndex] ?? 0, 1e-12) * (syncByStep.get(step) ?? 0),
-      0,
+    const rate = sumBy(
+      visits,
+      ({ syncByStep }, classIndex) => Math.max(cycles[classIndex] ?? 0, 1e-12) * (syncByStep.get(step) ?? 0),
     );
     totalRate += rate;
     nestedVisits.get(step)?.forEach((count, other) => {

@@ -1,7 +1,8 @@
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { exactMeans } from "../closed-network/exact-means.ts";
 import { tailFromMeanWait } from "../closed-network/finite-source-wait.ts";
 import { solveLinearizer } from "../closed-network/linearizer.ts";
-import type { SharedStation } from "../closed-network/multiclass-network.ts";
+import type { ClosedClass, SharedStation } from "../closed-network/multiclass-network.ts";
 import { type ClosedNetwork, isSolvable, maxCyclesPerMs, solveClosedNetwork } from "../closed-network/product-form.ts";
 import { mixture } from "../latency/mixture.ts";
 import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
@@ -36,10 +37,7 @@ export interface VisitedStation {
   readonly contention: { readonly scalability: Scalability; readonly instanceServers: number } | null;
 }
 
-export interface VisitingClass {
-  readonly users: number;
-  /** Mean time per user request outside queues: think time, service, network, and backoff. */
-  readonly delayMs: number;
+export interface VisitingClass extends ClosedClass {
   /** Visits per user request, by position in the station list. */
   readonly visits: readonly number[];
   /** True if a request makes no parallel calls. */
@@ -159,10 +157,7 @@ function solveExactly(
     };
   });
   const cyclesPerMs = classes.map(({ users, delayMs, visits }) => {
-    const waiting = visits.reduce(
-      (sum, count, stationIndex) => sum + count * (waits[stationIndex]?.all.meanWaitMs ?? 0),
-      0,
-    );
+    const waiting = sumBy(visits, (count, stationIndex) => count * (waits[stationIndex]?.all.meanWaitMs ?? 0));
     return users / (delayMs + waiting);
   });
   return {
@@ -198,7 +193,7 @@ function solveApproximately(
   const means = exact ?? solveLinearizer(network);
   const mixedAccuracy = exact === null ? mixedNetworkAccuracy : exactMeansAccuracy;
   const tails = computeArrivalTails(means.cyclesPerMs, classes, stations, queueGroups);
-  const total = classes.reduce((sum, { users }) => sum + users, 0);
+  const total = sumBy(classes, ({ users }) => users);
   const rescaledWait = (group: number, targetMs: number): Wait => {
     const { servers = 1, serviceMs = 1, openPerMs = 0 } = shared[group] ?? {};
     const own = tails?.[group];
@@ -233,8 +228,8 @@ function solveApproximately(
   });
   const meanWaitsMs = queueGroups.map((_, group) => {
     const rates = visits.map((row, at) => (means.cyclesPerMs[at] ?? 0) * (row[group] ?? 0));
-    const queued = rates.reduce((sum, rate, at) => sum + rate * (means.waitMs[at]?.[group] ?? 0), 0);
-    return queued > 0 ? queued / rates.reduce((sum, rate) => sum + rate, 0) : 0;
+    const queued = sumBy(rates, (rate, at) => rate * (means.waitMs[at]?.[group] ?? 0));
+    return queued > 0 ? queued / sum(rates) : 0;
   });
   return {
     cyclesPerMs: means.cyclesPerMs,
@@ -271,13 +266,13 @@ function mixWaits(weightedWaits: readonly { readonly weight: number; readonly wa
   const [only] = nonzero;
   if (only === undefined) return waitOf(new Float64Array(0), 1);
   if (nonzero.length === 1) return only.wait;
-  const totalWeight = nonzero.reduce((sum, { weight }) => sum + weight, 0);
+  const totalWeight = sumBy(nonzero, ({ weight }) => weight);
   const waitDistribution = mixture(
     nonzero.map(({ weight, wait }) => ({ probability: weight / totalWeight, distribution: wait.waitDistribution })),
   );
   return {
     meanWaitMs: waitDistribution.meanMs,
-    waitProbability: nonzero.reduce((sum, { weight, wait }) => sum + (weight / totalWeight) * wait.waitProbability, 0),
+    waitProbability: sumBy(nonzero, ({ weight, wait }) => (weight / totalWeight) * wait.waitProbability),
     waitDistribution,
   };
 }
@@ -292,21 +287,18 @@ function computeArrivalTails(
   stations: readonly VisitedStation[],
   queueGroups: readonly FlatQueueGroup[],
 ): readonly ArrivalTail[] | null {
-  const users = classes.reduce((sum, one) => sum + one.users, 0);
-  const cycles = cyclesPerMs.reduce((sum, one) => sum + one, 0);
+  const users = sumBy(classes, (one) => one.users);
+  const cycles = sum(cyclesPerMs);
   if (!(cycles > 0) || users <= 0) return null;
   const fraction = (at: number): number => (cyclesPerMs[at] ?? 0) / cycles;
   const closedStations = queueGroups.map(({ stationIndex, fraction: queueFraction, count, servers, serviceMs }) => {
     const { openPerMs = 0 } = stations[stationIndex] ?? {};
-    const visits = classes.reduce((sum, one, at) => sum + fraction(at) * (one.visits[stationIndex] ?? 0), 0);
+    const visits = sumBy(classes, (one, at) => fraction(at) * (one.visits[stationIndex] ?? 0));
     const spareCapacity = Math.max(1e-6, 1 - (openPerMs * queueFraction * serviceMs) / servers);
     return { visits: visits * queueFraction, serviceMs: serviceMs / spareCapacity, servers, count };
   });
   const delayMs = classes.reduce((sum, one, at) => {
-    const served = one.visits.reduce(
-      (time, count, stationIndex) => time + count * (stations[stationIndex]?.serviceMs ?? 0),
-      0,
-    );
+    const served = sumBy(one.visits, (count, stationIndex) => count * (stations[stationIndex]?.serviceMs ?? 0));
     return sum + fraction(at) * Math.max(0, one.delayMs - served);
   }, 0);
   const network = (count: number): ClosedNetwork => ({ users: count, delayMs, stations: closedStations });

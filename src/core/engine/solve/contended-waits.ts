@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { contentionSlowdown } from "../closed-network/contention-slowdown.ts";
 import { approximation } from "../model/accuracy.ts";
 import {
@@ -55,14 +56,11 @@ function solveWithSlowdowns(
   const means = stations.map(({ queueGroups, contention }, index) =>
     contention === null
       ? 1
-      : queueGroups.reduce(
-          (sum, { fraction, count }, queue) => sum + fraction * count * (slowdowns[index]?.[queue] ?? 1),
-          0,
-        ),
+      : sumBy(queueGroups, ({ fraction, count }, queue) => fraction * count * (slowdowns[index]?.[queue] ?? 1)),
   );
   const extraMs = stations.map(({ serviceMs }, index) => serviceMs * ((means[index] ?? 1) - 1));
   const extraMsOf = (visits: readonly number[] | null): number =>
-    (visits ?? []).reduce((sum, count, index) => sum + count * (extraMs[index] ?? 0), 0);
+    sumBy(visits ?? [], (count, index) => count * (extraMs[index] ?? 0));
   const solution = solveClosedWaits(
     classes.map((userClass) => ({ ...userClass, delayMs: userClass.delayMs + extraMsOf(userClass.visits) })),
     stations.map((station, index) => {
@@ -93,12 +91,9 @@ function slowdownsAt(
   { cyclesPerMs, queueWaitsMs }: ClosedWaitsSolution,
   current: readonly number[],
 ): readonly number[] {
-  const visitsPerMs = classes.reduce(
-    (sum, { visits }, classIndex) => sum + (cyclesPerMs[classIndex] ?? 0) * (visits[index] ?? 0),
-    0,
-  );
+  const visitsPerMs = sumBy(classes, ({ visits }, classIndex) => (cyclesPerMs[classIndex] ?? 0) * (visits[index] ?? 0));
   if (contention === null || !(visitsPerMs > 0)) return current;
-  const visitors = classes.reduce((sum, { users, visits }) => sum + ((visits[index] ?? 0) > 0 ? users : 0), 0);
+  const visitors = sumBy(classes, ({ users, visits }) => ((visits[index] ?? 0) > 0 ? users : 0));
   const users = Math.min(visitors, maxUsers ?? visitors);
   return queueGroups.map(({ fraction, servers }, queue) => {
     const residenceMs = (queueWaitsMs[index]?.[queue] ?? 0) + serviceMs * (current[queue] ?? 1);

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { EjectionResult } from "../model/solution.ts";
@@ -49,7 +50,7 @@ function estimateUpstream(
   const target = targets.find((candidate) => candidate.edge === edge);
   const station = model.stations.findIndex((each) => each.node === target?.node && each.edge === null);
   const state = evaluation.stations[station];
-  const ratePerSecond = rated.reduce((sum, { first }) => sum + first, 0);
+  const ratePerSecond = sumBy(rated, ({ first }) => first);
   if (outcome === undefined || target === undefined || state === undefined || ratePerSecond === 0) return null;
   const errorRatio = Math.max(
     site.proxy?.timeoutRatio ?? 0,
@@ -57,10 +58,10 @@ function estimateUpstream(
   );
   if (timeoutMs === null && errorRatio === 0) return null;
 
-  const instances = targets.reduce((sum, each) => sum + each.instances, 0);
+  const instances = sumBy(targets, (each) => each.instances);
   const { meanServiceMs, serviceScv, serviceDistribution, solution } = state;
   if (!Number.isFinite(meanServiceMs)) return null;
-  const ownAttempts = rated.reduce((sum, call) => sum + (call.site.edge === edge ? call.attempts : 0), 0);
+  const ownAttempts = sumBy(rated, (call) => (call.site.edge === edge ? call.attempts : 0));
   const otherPerInstance = Math.max(0, state.arrivalsPerSecond - ownAttempts) / target.instances;
   const servers = Math.max(1, Math.round(state.servers / target.instances));
   const sojourn = solution?.saturated === false ? solution.sojournDistribution : null;

@@ -1,3 +1,4 @@
+import { sum } from "#src/core/util/collections.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { AitkenExtrapolation } from "./convergence/aitken-extrapolation.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
@@ -13,7 +14,7 @@ const groups: readonly Group[] = [
   {
     read: ({ succeeded, succeededLate, failed, failedLate }) => [succeeded, succeededLate, failed, failedLate],
     write: (outcome, values) => {
-      const total = values.reduce((sum, value) => sum + value, 0);
+      const total = sum(values);
       // Renormalize. Extrapolation amplifies rounding errors, and a sum below 1 would mean that some requests never
       // end.
       const scale = total > 1 || neverCompletesRatio(outcome) === 0 ? 1 / total : 1;

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { sequence } from "../latency/sequence.ts";
@@ -121,7 +122,7 @@ export function allocateToLanes(
   completed.fill(fraction, firstLane, firstLane + ranks);
   rejected.fill(rejected[index] ?? 0, firstLane, firstLane + ranks);
   const activeRanks = [...(state.ranks ?? []).entries()].filter(([, { work }]) => work > 0);
-  let remainingWork = activeRanks.reduce((sum, [, { work }]) => sum + work * (fraction - state.completedFraction), 0);
+  let remainingWork = sumBy(activeRanks, ([, { work }]) => work * (fraction - state.completedFraction));
   for (const [rank, { work, state: own }] of remainingWork > 0 ? activeRanks : activeRanks.reverse()) {
     const allocated = clamp(own.completedFraction + remainingWork / work, 0, 1);
     remainingWork -= work * (allocated - own.completedFraction);

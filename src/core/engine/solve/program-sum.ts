@@ -1,6 +1,6 @@
 import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { calleesFirst } from "../flow/callees-first.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
@@ -27,7 +27,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
   const { isWorstCase } = rules;
   const oneOf = (options: readonly (readonly [number, number])[]): number =>
     isWorstCase
-      ? Math.max(0, ...options.map(([, value]) => value))
+      ? maxOf(options, ([, value]) => value, 0)
       : sum(options.map(([probability, value]) => probability * value));
   // Process callees first to avoid stack overflow on long call chains.
   const sumCallees = (start: number): void => {

@@ -1,8 +1,10 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { approximationOf } from "../model/accuracy.ts";
+import { serverCountOf } from "../model/model-queries.ts";
 import { shapedWait } from "../queueing/shaped-wait.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
 import { mixWeighted, type WeightedDistribution } from "./outcome.ts";
@@ -25,7 +27,7 @@ export function withServiceShape(
   isSimple: boolean,
 ): StationSolution {
   const { servedWaitDistribution, sojournDistribution, meanWaitMs, waitProbability, exactness } = solution;
-  const total = terms.reduce((sum, { weight }) => sum + weight, 0);
+  const total = sumBy(terms, ({ weight }) => weight);
   // Rounding the weights gives the same cached mixture at every load.
   const service = mixWeighted(terms.map((term) => ({ ...term, weight: roundToDigits(term.weight / total, 6) })));
   if (
@@ -53,7 +55,7 @@ export function withServiceShape(
         : approximationOf(exactness, exactness.model + TWO_MOMENT_SUFFIX, exactness.source, 15),
     };
   }
-  const servers = load.dispatch === "shared-queue" ? load.servers * load.queues : load.servers;
+  const servers = load.dispatch === "shared-queue" ? serverCountOf(load) : load.servers;
   const wait = shapedWait(service, { servers, utilization: solution.utilization, waitProbability, meanWaitMs });
   const model = `${exactness.model.startsWith("M/") ? "M" : "GI"}/G/${servers === 1 ? 1 : "c"} with the full service time distribution`;
   return {

@@ -1,10 +1,12 @@
 import { addTo } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { consumerOf } from "../flow/redelivery.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { approximation, exact } from "../model/accuracy.ts";
 import type { Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { serverCountOf } from "../model/model-queries.ts";
 import type {
   BreakerResult,
   CallResult,
@@ -108,7 +110,7 @@ function rankResults(
 function scalingEfficiency(station: Station): number {
   return station.scalability === null && station.connectionLimit === undefined
     ? 1
-    : sustainedServers(station) / (station.servers * station.queues);
+    : sustainedServers(station) / serverCountOf(station);
 }
 
 function capacityOf(state: StationState, servers: number, completedPerSecond: number): number {
@@ -172,7 +174,7 @@ export function breakerResults(prepared: PreparedModel, flows: SolvedFlows): rea
     let rejected = 0;
     for (const call of calls) {
       const attemptsPerCall = conditions.attempts[call] ?? 1;
-      const callsPerSecond = attemptsPerCall > 0 ? (traffic.attempts[call] ?? 0) / attemptsPerCall : 0;
+      const callsPerSecond = ratioOrZero(traffic.attempts[call] ?? 0, attemptsPerCall);
       rejected += callsPerSecond * (1 - admittedFraction) * ((prepared.model.calls[call]?.retries ?? 0) + 1);
     }
     return {

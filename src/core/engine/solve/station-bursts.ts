@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { streamOrigins } from "../flow/stream-origins.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
@@ -94,5 +95,5 @@ export function journeyLoadFractions(prepared: PreparedModel, journey: number): 
 
 /** Returns the offered load in erlangs of the steps that don't block on calls. */
 function busyServersOf({ works }: StationUsage, { arrivalsByStep }: Traffic): number {
-  return works.reduce((sum, step) => sum + ((arrivalsByStep.get(step) ?? 0) * step.demand.meanMs) / 1000, 0);
+  return sumBy(works, (step) => ((arrivalsByStep.get(step) ?? 0) * step.demand.meanMs) / 1000);
 }

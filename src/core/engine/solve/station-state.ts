@@ -6,6 +6,7 @@ import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { serverCountOf } from "../model/model-queries.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
 import { withWaitTimeout } from "../queueing/wait-timeout.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
@@ -59,7 +60,7 @@ export function computeStationState(
   if (blocksForever) {
     const blockedState: StationState = {
       arrivalsPerSecond: arrivals,
-      servers: spec.servers * spec.queues,
+      servers: serverCountOf(spec),
       meanServiceMs: Number.POSITIVE_INFINITY,
       serviceScv: 1,
       solution: null,
@@ -78,7 +79,7 @@ export function computeStationState(
   const variability =
     uniformDemand === null ? snapToExponential(Math.sqrt(Math.max(0, scv))) : uniformDemand.variability;
   const station = scaledStation(spec, (arrivals * meanServiceMs) / 1000);
-  const servers = station.servers * station.queues;
+  const servers = serverCountOf(station);
   const utilization = (arrivals * meanServiceMs) / 1000 / servers;
   const arrivalScv = roundRobinArrivalScv(usage.roundRobin, traffic, index, utilization);
   const load = {

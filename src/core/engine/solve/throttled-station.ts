@@ -1,3 +1,4 @@
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { forEachStep } from "../flow/program-walk.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { sequence } from "../latency/sequence.ts";
@@ -105,6 +106,6 @@ export function withThrottling(
 /** Returns the fraction of traffic at a random request's instance, averaged over requests. */
 function typicalShare({ shares, queues }: StationLoad): number {
   if (shares === undefined) return 1 / queues;
-  const total = shares.reduce((sum, share) => sum + share, 0);
-  return shares.reduce((sum, share) => sum + (share / total) ** 2, 0);
+  const total = sum(shares);
+  return sumBy(shares, (share) => (share / total) ** 2);
 }

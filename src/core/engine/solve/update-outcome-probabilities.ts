@@ -3,6 +3,7 @@ import { redeliver } from "../flow/redelivery.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { backpressureFraction } from "../messaging/backpressure.ts";
 import type { QueueCapacity, Station } from "../model/analysis-model.ts";
+import { queueCountOf } from "../model/model-queries.ts";
 import { limiterRejectionRate } from "../rate-limiting/rate-limiter.ts";
 import { callOutcome } from "./call-outcome.ts";
 import type { PoolAdmissionSearch } from "./convergence/pool-admission-search.ts";
@@ -102,7 +103,7 @@ function queueAdmittedFraction(
   rejected: number,
 ): number {
   if (queueLimit === null || station === undefined || state === undefined) return 1 - rejected;
-  const queues = station.dispatch === "shared-queue" ? 1 : station.queues;
+  const queues = queueCountOf(station);
   const blockedFraction = backpressureFraction(state.solution, state.meanServiceMs, queueLimit, queues);
   return blockedFraction < NEGLIGIBLE ? 1 : 1 - blockedFraction;
 }

@@ -1,5 +1,5 @@
 import type { Journey } from "#src/core/design/document.ts";
-import { descending, sumBy } from "#src/core/util/collections.ts";
+import { descending, excluding, sumBy } from "#src/core/util/collections.ts";
 import {
   forwards,
   isCoordinator,
@@ -49,7 +49,7 @@ export function chooseBranches(visit: Visit, flow: Flow, branches: readonly Sket
       ? usable.filter(({ target }) => isFileStore(target))
       : [];
   const isUploader = (other: Flow): boolean => claimedEdges(other, uploads).length > 0;
-  const routes = usable.filter((edge) => !uploads.includes(edge));
+  const routes = excluding(usable, uploads);
   const written = storesOfProducers(visit, flow, branches);
   const hasProduced = (edge: SketchEdge): boolean => leadsTo(edge, flow, (node) => written.includes(node));
   const scores = routes.map((edge) => scoreBranch(visit, flow, edge) + (hasProduced(edge) ? weights.producedData : 0));

@@ -4,7 +4,7 @@ import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { hasKeys } from "#src/core/util/collections.ts";
+import { filterKeys, hasKeys } from "#src/core/util/collections.ts";
 import { presetForNode } from "../names/preset-for-name.ts";
 import {
   depthsFrom,
@@ -21,10 +21,6 @@ const sizeSettings = ["machine", "cpusPerInstance", "ramBytes"];
 
 const softwareSettings = ["productId", "hosting", "workload"];
 const deploymentSettings = [...softwareSettings, ...sizeSettings];
-
-function filterKeys(settings: Settings, keep: (key: string) => boolean): Settings {
-  return Object.fromEntries(Object.entries(settings).filter(([key]) => keep(key)));
-}
 
 function hasConfiguredCapacity(configured: Settings): boolean {
   return configured["capacityPerSecond"] !== undefined || hasServicePercentiles(configured);

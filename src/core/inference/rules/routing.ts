@@ -1,7 +1,7 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { appendTo, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, excluding, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import {
@@ -127,7 +127,7 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
     (edge) => isUndecided(edge) && journeys.some((journey) => matches.get(journey)?.includes(edge)),
   );
   if (named.length === 0) return;
-  const others = services.filter((edge) => !named.includes(edge));
+  const others = excluding(services, named);
   const unmatched = flows.filter(({ journey }) => !matches.get(journey)?.some((edge) => named.includes(edge)));
   const matched = (edge: SketchEdge): readonly Flow[] =>
     flows.filter(({ journey }) => matches.get(journey)?.includes(edge));

@@ -1,5 +1,6 @@
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
-import { addTo, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, excluding, sumBy, unique } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 
 /** A call, merged with the same call from or to identical copies. */
 export interface Step {
@@ -87,7 +88,7 @@ function mergeReplication(items: readonly StepItem[]): readonly StepItem[] {
     "parallel",
     replicas.map((step) => ({ share: 1, items: [step] })),
   );
-  return [...items.filter((item) => !replicas.includes(item)), ...merged.flatMap((branch) => branch.items)];
+  return [...excluding(items, replicas), ...merged.flatMap((branch) => branch.items)];
 }
 
 /** Drops empty branches, and the group itself if only one is left. */
@@ -159,7 +160,7 @@ function mergeItems(first: readonly StepItem[], second: readonly StepItem[]): re
     const totalMs = sumBy(allSteps([step]), (each) => each.addedMs);
     const scale = (each: Step): Step => ({
       ...each,
-      visits: step.visits > 0 ? (each.visits * visits) / step.visits : 0,
+      visits: ratioOrZero(each.visits * visits, step.visits),
       addedMs: totalMs > 0 ? each.addedMs * (1 + other.addedMs / totalMs) : 0,
       items: mapSteps(each.items, (child) => [scale(child)]),
     });

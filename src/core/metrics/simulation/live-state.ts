@@ -4,7 +4,7 @@ import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { appendTo, descending, lookUpAll, sameMembers } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { firstInteger } from "#src/core/util/numbers.ts";
+import { firstInteger, ratioOrZero } from "#src/core/util/numbers.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { type LiveJourney, type LiveTraffic, secondsPerPoint, trafficAt } from "./live-traffic.ts";
 
@@ -134,7 +134,7 @@ function withReplicas(primary: LiveNode, replicas: LiveNode, readsPerSecond: num
     ...busier,
     primary,
     arrivalsPerSecond,
-    errorRate: arrivalsPerSecond > 0 ? failedPerSecond / arrivalsPerSecond : 0,
+    errorRate: ratioOrZero(failedPerSecond, arrivalsPerSecond),
     instancesUp: primary.instancesUp + replicas.instancesUp,
     instancesDown: primary.instancesDown + replicas.instancesDown,
     isDown,

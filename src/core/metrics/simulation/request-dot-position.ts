@@ -1,5 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { manhattanDistance, routeLength } from "#src/core/design/geometry/box.ts";
+import { bottomOf, manhattanDistance, routeLength } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -39,7 +39,7 @@ export function positionDot(
   if (box === undefined) return null;
   if (!at.isWaiting) {
     const x = box.x + inset + progress * Math.max(0, box.width - 2 * inset);
-    return { x, y: box.y + box.height, isWaiting: false, failed };
+    return { x, y: bottomOf(box), isWaiting: false, failed };
   }
   const slot = Math.min(queuedCounts.get(at.id) ?? 0, maxDotsPerRow - 1);
   addTo(queuedCounts, at.id, 1);

@@ -4,10 +4,10 @@ import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
 import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation, type SimulationOptions } from "#src/core/compile/simulation/simulation-plan.ts";
 import { type RunDescription, simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import { withWhatIf } from "#src/core/compile/simulation/simulation-timeline.ts";
-import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -18,23 +18,14 @@ import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 import type { SimulationComparison } from "./simulation-comparison.ts";
 
 /** Simulation options, in user-facing units. */
-export interface DesignRunOptions {
-  /** A multiple of the peak rates and user counts. Must be above 0. */
-  readonly load: number;
+export interface DesignRunOptions extends Omit<SimulationOptions, "durationMs" | "warmUpMs"> {
   /** An integer from −2⁵³ to 2⁵³. */
   readonly seed: number;
   /** The measurement period, in simulated time. */
   readonly seconds: number;
   readonly warmUpSeconds: number | "found";
-  /** The ID of one of the design's scenarios, or null for none. */
-  readonly scenario: string | null;
-  /** Effects that apply from the start of the run, in addition to the scenario. */
-  readonly whatIf?: readonly ScenarioEffect[];
   /** The time series resolution. Defaults to one second for most runs. */
   readonly intervalMs?: number;
-  readonly tracedRequests?: number;
-  /** Allows the user to flush caches during the run. */
-  readonly mayEmptyCaches?: boolean;
 }
 
 export interface DesignRun extends RunDescription {

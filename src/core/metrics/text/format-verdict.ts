@@ -126,7 +126,7 @@ function findOverloadedNode(
 /** Returns the overloaded component to name first. Failed requests matter more than delayed messages. */
 export function mainOverloadOf(design: Design, report: HeadlineReport, prefersSet = true): NodeHeadline | undefined {
   const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
-  const callers = groupBy([...design.edges.values()], ({ target }) => target);
+  const callers = groupBy(design.edges.values(), ({ target }) => target);
   const isBackground = (id: string): boolean =>
     background.has(id) || callers.get(id)?.every(({ source }) => background.has(source)) === true;
   const failsRequests = report.journeys.some((journey) => isFailing(report.verdict, journey));

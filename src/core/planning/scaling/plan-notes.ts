@@ -12,7 +12,7 @@ import { currentMachineSize } from "#src/core/remedies/machine-size.ts";
 import { hasSetCapacity } from "#src/core/remedies/raise-limits.ts";
 import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { resourceKey, type Trial } from "#src/core/remedies/usages.ts";
-import { descending, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, excluding, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatBytes, formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -53,7 +53,7 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
       : "";
     return `Measure ${name}. It grows to ${formatCount(count)} instances because of a default: an instance handles ${rate}, ${after.serving?.concurrency} at a time${hint}`;
   });
-  const others = assumed.filter((each) => !large.includes(each)).map(({ name }) => name);
+  const others = excluding(assumed, large).map(({ name }) => name);
   const vendors = nodes
     .filter(
       ({ after }) =>

@@ -1,4 +1,4 @@
-import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { changeUnits } from "#src/core/component-api/managed-service.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isElastic, isVendorLimit } from "#src/core/remedies/data-access.ts";
@@ -52,7 +52,7 @@ function sizesOf({ compiled: { resolved } }: Trial, id: string): readonly Size[]
   });
   // The capacity of a third party or an elastic service isn't the user's to size.
   if (node.quotas !== undefined || isVendorLimit(node) || isElastic(node)) return units;
-  const calls = resolved.outgoing[node.index] ?? [];
+  const calls = outgoingEdges(resolved, node);
   const counts: Partial<Record<SizeType, unknown>> = {
     ...countOf(node),
     replicas: node.settings["replicasPerShard"],

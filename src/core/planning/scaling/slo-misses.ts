@@ -3,7 +3,7 @@ import { hasRequests, isSaturated, successRatioOf } from "#src/core/compile/resu
 import { retryCollapse } from "#src/core/compile/results/retry-collapse.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { retrySafeLoads } from "#src/core/engine/solve/limits/retry-stability.ts";
@@ -56,7 +56,7 @@ export function findSloMisses(
 export function sloLatencyMs(result: Solution["journeys"][number] | undefined, percentile: number): number | null {
   const { distribution = null, successFraction = 0 } = result ?? {};
   const level = successQuantileLevel(percentile, successFraction);
-  return level === null || distribution === null ? null : (quantiles(distribution, [level])[0] ?? null);
+  return level === null || distribution === null ? null : quantile(distribution, level);
 }
 
 function findRetryStorms({ compiled, prepared }: Model, load: number): SloMiss[] {

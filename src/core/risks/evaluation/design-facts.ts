@@ -4,7 +4,12 @@ import { edgesForJourney, followsRoutes } from "#src/core/compile/resolve/call-c
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
 import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
-import { containersOf, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import {
+  containersOf,
+  outgoingEdges,
+  type ResolvedEdge,
+  type ResolvedNode,
+} from "#src/core/compile/resolve/resolved-design.ts";
 import type {
   CallFacts,
   DesignFacts,
@@ -23,6 +28,7 @@ import {
 } from "#src/core/remedies/scalable-nodes.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 
 /** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
@@ -189,7 +195,7 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   calleesFor(journeyId: string): readonly CallFacts[] {
-    return edgesForJourney(this.facts.analysis.compiled.resolved.outgoing[this.node.index] ?? [], journeyId)
+    return edgesForJourney(outgoingEdges(this.facts.analysis.compiled.resolved, this.node), journeyId)
       .filter((edge) => meanCalls(edge, journeyId) > 0)
       .map((edge) => callFacts(this.facts, edge));
   }
@@ -296,7 +302,7 @@ function slowAttemptFraction({ analysis, load }: LazyDesignFacts, edge: Resolved
     total += attempts;
     if (distribution !== null) slow += attempts * tailProbability(distribution, Math.max(0, ms - networkMs));
   }
-  return total > 0 ? slow / total : 0;
+  return ratioOrZero(slow, total);
 }
 
 interface VisitsPerRequest {

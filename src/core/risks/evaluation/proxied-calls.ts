@@ -1,7 +1,7 @@
 import { isPooler } from "#src/core/component-api/rules/connection-pools.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /**
@@ -15,7 +15,7 @@ export function skipProxies(call: CallFacts): readonly CallFacts[] {
   if (ends.length === 0 || ends.some(({ to }) => !isStoreRole(to.role))) return [call];
   if (!isPooler(call.to) && new Set(ends.map(({ to }) => to.primary)).size > 1) return [call];
   const total = sumBy(ends, ({ callsPerSecond }) => callsPerSecond);
-  return [...new Set(ends.map(({ to }) => to))].map((to) => {
+  return unique(ends.map(({ to }) => to)).map((to) => {
     const received = sumBy(ends, (end) => (end.to === to || end.to.primary === to ? end.callsPerSecond : 0));
     return { ...call, to, callsPerSecond: call.callsPerSecond * (received / total || 0) };
   });

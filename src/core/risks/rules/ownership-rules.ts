@@ -9,6 +9,7 @@ import {
 import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { findById, groupBy, keyBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
@@ -39,7 +40,7 @@ function writingJourneysOf(
     edge.target.node.id === to.id ||
     to.visits.some(({ journey, writesPerSecond }) => journey === design.journeys[index] && writesPerSecond > 0);
   return (callsOfEdge[edge.index] ?? []).flatMap((call) => {
-    const routine = model.routines[model.calls[call]?.routine ?? -1];
+    const routine = calledRoutine(model, call);
     return routine?.operation === "write" && reaches(routine.journey) ? [routine.journey] : [];
   });
 }

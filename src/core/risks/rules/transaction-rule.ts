@@ -4,7 +4,7 @@ import { downstreamNodes, isActiveSyncCall } from "#src/core/component-api/rules
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { maxOf } from "#src/core/util/collections.ts";
+import { excluding, maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -81,7 +81,7 @@ function moveAfter({ id, from }: CallFacts, transaction: readonly CallFacts[]): 
       (index > listed.indexOf(first) && index < listed.lastIndexOf(last)) ||
       (parallel !== undefined && [first.parallel, last.parallel].includes(parallel));
     const moved = listed.filter((call, index) => call.edge === id && isInside(call, index));
-    const rest = listed.filter((call) => !moved.includes(call));
+    const rest = excluding(listed, moved);
     const calls = rest.toSpliced(rest.lastIndexOf(last) + 1, 0, ...moved.map(({ parallel: _, ...call }) => call));
     return moved.length === 0 ? [] : [{ journey: journey.id, caller: from.id, calls }];
   });

@@ -1,3 +1,5 @@
+import { maxOf } from "../collections.ts";
+
 /** The quantity that a field measures. The base units are milliseconds, per second, bytes, fractions, and dollars. */
 export type Measure = "time" | "rate" | "bytes" | "share" | "factor" | "money" | "percentile" | "number";
 
@@ -160,7 +162,7 @@ const multipliers = indexByName([
   [1e9, "b bn g mrd billion billions"],
   [1e12, "t tn trillion trillions"],
 ]);
-const maxMultiplierLength = Math.max(...[...multipliers.keys()].map((word) => word.length));
+const maxMultiplierLength = maxOf([...multipliers.keys()], (word) => word.length);
 
 /** Splits a leading multiplier from a suffix: "k req/s" becomes 1,000 and "req/s". */
 function findMultipliers(word: string): readonly { readonly size: number; readonly rest: string }[] {

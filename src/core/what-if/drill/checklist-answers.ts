@@ -2,7 +2,7 @@ import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { excluding, maxOf, sumBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -75,7 +75,7 @@ export const answerers: Readonly<
   usersSee({ consequence: { journeys, interruption, fallbacks, goneWithout }, design }) {
     const affected = journeys.length > 0 ? journeys : (interruption?.journeys ?? []);
     const failing = affected.filter(({ failedPerSecond }) => failedPerSecond > 0);
-    const slow = affected.filter((journey) => !failing.includes(journey));
+    const slow = excluding(affected, failing);
     const symptoms = Object.entries({
       "errors in": listJourneys(design, failing),
       "fallback responses from": listNodes(design, fallbacks),
@@ -194,10 +194,7 @@ function describeDegradedMode({ consequence, design, report }: OutageFacts): str
   const lost = journeys.filter((journey) => journey.verdict === "lost");
   if (lost.length === report.journeys.length) return "No. All requests fail.";
   if (lost.length > 0) {
-    const degraded = listJourneys(
-      design,
-      journeys.filter((journey) => !lost.includes(journey)),
-    );
+    const degraded = listJourneys(design, excluding(journeys, lost));
     return `Not for ${listJourneys(design, lost)}. ${degraded ? `Service is degraded for ${degraded}` : "The other journeys keep working"}.`;
   }
   const offered = sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond);

@@ -3,7 +3,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { latencyJourneys } from "#src/core/metrics/rank-journeys.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { descending, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, excluding, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { type Bar, type Blocks, caption, heading } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -121,7 +121,7 @@ function assignColors(bars: readonly (readonly string[])[]): ReadonlyMap<string,
   const names = bars.flat();
   for (const [name] of [...groupBy(names, (each) => each)].sort(descending(([, uses]) => uses.length))) {
     const taken = bars.flatMap((bar) => (bar.includes(name) ? bar.map((other) => colors.get(other)) : []));
-    const free = componentColors.filter((color) => !taken.includes(color));
+    const free = excluding(componentColors, taken);
     colors.set(name, minBy(free, (color) => names.filter((other) => colors.get(other) === color).length) ?? "load");
   }
   return colors;

@@ -13,7 +13,7 @@ import {
   type TextBlock,
 } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import type { FontSpec } from "#src/core/design/geometry/wrap-text.ts";
 import { ascending } from "#src/core/util/collections.ts";
@@ -103,7 +103,7 @@ export function drawSequence(
         const { x, box, lines } = participant;
         const style = { size: sequenceFonts.name.size, ink: palette.ink, isStrong: true, align: "middle" } as const;
         return [
-          line(`M${x} ${box.y + box.height}V${headerHeight}`),
+          line(`M${x} ${bottomOf(box)}V${headerHeight}`),
           svgRect(box, 6, paintOf(participant)),
           drawTile(x - 10, box.y + 5, 20, card, palette),
           ...lines.map((text, index) => svgText(x, box.y + 39 + index * sequenceLineHeight, text, style)),
@@ -132,13 +132,13 @@ export function drawSequence(
 
 /** Splits a vertical bar so that it doesn't cross any text. */
 function cutAround(bar: Box, texts: readonly Box[]): readonly Box[] {
-  const end = bar.y + bar.height;
-  const crossed = texts.filter(({ x, y, width }) => x - 2 < bar.x + bar.width && x + width > bar.x && y < end);
+  const end = bottomOf(bar);
+  const crossed = texts.filter(({ x, y, width }) => x - 2 < rightOf(bar) && x + width > bar.x && y < end);
   const pieces: Box[] = [];
   let y = bar.y;
   for (const text of crossed.sort(ascending((box) => box.y))) {
     pieces.push({ ...bar, y, height: text.y - 1 - y });
-    y = Math.max(y, text.y + text.height + 1);
+    y = Math.max(y, bottomOf(text) + 1);
   }
   return [...pieces, { ...bar, y, height: end - y }].filter(({ height }) => height > 0);
 }
@@ -188,7 +188,7 @@ function drawArrow(
   isDashed: boolean,
 ): string {
   const insetAt = (x: number): number =>
-    activations.some(({ participant, box }) => participant.x === x && box.y <= y && y <= box.y + box.height) ? 4 : 0;
+    activations.some(({ participant, box }) => participant.x === x && box.y <= y && y <= bottomOf(box)) ? 4 : 0;
   const direction = toX > fromX ? 1 : -1;
   const tip = toX - direction * insetAt(toX);
   const isSelfCall = fromX === toX;
@@ -208,7 +208,7 @@ function drawChip(
   const middle = box.y + box.height / 2;
   const ink = isOverload ? palette.overText : toggle === undefined ? palette.ink : palette.muted;
   const outline = `stroke="${isOverload ? palette.over : palette.edge}" stroke-opacity="0.45"`;
-  const chevron = `M${num(box.x + box.width - 11)} ${middle}${isExpanded ? "m-3 -1.5l3 3l3 -3" : "m-1 -3l3 3l-3 3"}`;
+  const chevron = `M${num(rightOf(box) - 11)} ${middle}${isExpanded ? "m-3 -1.5l3 3l3 -3" : "m-1 -3l3 3l-3 3"}`;
   return [
     svgRect(box, box.height / 2, `fill="${isOverload ? palette.overWash : palette.panel}" ${outline}`),
     svgText(box.x + 7.5, baselineAt(middle, size), text, { size, ink }),

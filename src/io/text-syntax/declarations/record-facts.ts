@@ -32,7 +32,7 @@ export function toFacts(record: object): Facts {
 
 export function fromFacts(facts: ReadonlyMap<string, JsonValue>): Record<string, JsonValue> {
   return Object.fromEntries(
-    [...groupBy([...facts], ([path]) => path.replace(/\..*/s, ""))].flatMap(([key, own]) =>
+    [...groupBy(facts, ([path]) => path.replace(/\..*/s, ""))].flatMap(([key, own]) =>
       groups.includes(key)
         ? [[key, Object.fromEntries(own.map(([path, value]) => [path.slice(key.length + 1), value]))]]
         : own,

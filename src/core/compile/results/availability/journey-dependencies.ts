@@ -10,6 +10,7 @@ import { partitionCount } from "#src/core/component-api/partitioning.ts";
 import { calleesFirst } from "#src/core/engine/flow/callees-first.ts";
 import { callsOf, firstSyncCallOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { CallSite, Program, RouteOption, Routine } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { type Dependency, DependencyGraph } from "#src/core/engine/reliability/dependency.ts";
 import { RequestFailures } from "#src/core/engine/reliability/request-failures.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
@@ -217,7 +218,7 @@ class DependencyBuilder {
     const [hit, miss] = [this.ofProgram(lookup.hit), this.ofProgram(lookup.miss)];
     if (firstSyncCallOf(lookup.miss) === undefined)
       return graph.sometimes(lookup.hitRatio, graph.all([cacheOnHit, hit]), graph.all([cacheOnMiss, miss]));
-    const cache = compiled.model.routines[compiled.model.calls[lookup.callOnMiss]?.routine ?? -1];
+    const cache = calledRoutine(compiled.model, lookup.callOnMiss);
     const cached = graph.all([hit, graph.any([cacheOnHit, miss])]);
     return cache !== undefined && this.canServeStale(cache) ? cached : graph.sometimes(lookup.hitRatio, cached, miss);
   }

@@ -3,6 +3,7 @@ import type { Operation } from "#src/core/compile/resolve/read-write-operations.
 import {
   containersOf,
   nodeIndexOf,
+  outgoingEdges,
   type ResolvedDesign,
   type ResolvedNode,
 } from "#src/core/compile/resolve/resolved-design.ts";
@@ -27,7 +28,7 @@ export function findReplicaFailover(
   node: ResolvedNode,
   down: ReadonlySet<string>,
 ): ReplicaFailover | null {
-  const replicas = (resolved.outgoing[node.index] ?? [])
+  const replicas = outgoingEdges(resolved, node)
     .filter((edge) => edge.mode === "replication" && !down.has(edge.target.node.id))
     .map(({ target }) => target);
   const times = replicas.length === 0 ? null : toReplica(node.kind.failover(node.rawSettings, replicas.length));

@@ -5,6 +5,7 @@ import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts"
 import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
@@ -170,7 +171,7 @@ function journeyCosts(
     if (items.length === 0) return;
     const rates: JourneyRates = [];
     for (const call of callsOfEdge[edge] ?? []) {
-      const routine = model.routines[model.calls[call]?.routine ?? -1];
+      const routine = calledRoutine(model, call);
       if (routine !== undefined) addRate(rates, routine, solution.calls[call]?.attemptsPerSecond ?? 0);
     }
     allocate(items, rates);

@@ -2,7 +2,7 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { isSyncReplication } from "#src/core/compile/resolve/batches.ts";
 import { instancesPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import { sharesStorage } from "#src/core/compile/resolve/replica-topology.ts";
-import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { outgoingEdges, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { internalNetworkMs } from "#src/core/compile/resolve/zone-placement.ts";
 import type { StorageSpec } from "#src/core/component-api/kind.ts";
 import type { Requirements } from "#src/core/design/document.ts";
@@ -91,7 +91,7 @@ interface ReplicationSetup {
 
 function replicationSetupOf({ resolved }: CompiledDesign, node: ResolvedNode): ReplicationSetup {
   const { settings } = node;
-  const edges = (resolved.outgoing[node.index] ?? []).filter(({ mode }) => mode === "replication");
+  const edges = outgoingEdges(resolved, node).filter(({ mode }) => mode === "replication");
   const followers = sumBy(edges, ({ target }) => instancesPerShardOf(target));
   const standbys = numberOf(settings["standbys"]);
   const failoverCandidates = standbys + followers;

@@ -4,6 +4,7 @@ import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/res
 import { recordBytesOf } from "#src/core/component-api/storage-settings.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements, hasWorkingSetInputs } from "#src/core/design/requirements.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import {
   daysUntilGrown,
@@ -185,8 +186,7 @@ function meanPayloadBytes(compiled: CompiledDesign, solution: Solution, node: Re
   let bytes = 0;
   for (const edge of compiled.resolved.incoming[node.index] ?? []) {
     for (const call of compiled.callsOfEdge[edge.index] ?? []) {
-      const { records = 1, bytes: forwarded } =
-        compiled.model.routines[compiled.model.calls[call]?.routine ?? -1] ?? {};
+      const { records = 1, bytes: forwarded } = calledRoutine(compiled.model, call) ?? {};
       const { request } = forwarded ?? callBytes(edge, "write");
       if (request === 0) continue;
       const rate = records * (solution.calls[call]?.attemptsPerSecond ?? 0);

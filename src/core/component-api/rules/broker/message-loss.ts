@@ -1,3 +1,4 @@
+import { maxOf, minOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { fails, failsConstantly, failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -17,7 +18,7 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
     if (consumers.length === 0) return null;
     const perSecond = metrics.completedPerSecond;
     if (settings.deliveryGuarantee === "at-most-once") {
-      const consumerFailures = Math.max(0, ...consumers.map(({ to }) => 1 - to.metrics.availability));
+      const consumerFailures = maxOf(consumers, ({ to }) => 1 - to.metrics.availability, 0);
       const lostRatio = Math.max(settings.lostRatio, consumerFailures);
       return {
         title: `${name} doesn't redeliver lost messages`,
@@ -31,9 +32,7 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
         fix: nodeFix("Use at-least-once delivery", node, { deliveryGuarantee: "at-least-once" }),
       };
     }
-    const keptMs = Math.min(
-      ...consumers.map(({ to }) => to.metrics.backlog?.losesAfterOutageMs ?? Number.POSITIVE_INFINITY),
-    );
+    const keptMs = minOf(consumers, ({ to }) => to.metrics.backlog?.losesAfterOutageMs ?? Number.POSITIVE_INFINITY);
     if (keptMs < 3_600_000) {
       const lost = perSecond * ((3_600_000 - keptMs) / 1000);
       return {

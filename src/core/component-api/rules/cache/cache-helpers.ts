@@ -1,5 +1,5 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
-import { getOrCreate, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { callRateOf, lookupsOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
@@ -9,7 +9,7 @@ export function callsOnMiss(cache: NodeFacts): readonly CallFacts[] {
     from.callees.filter(({ of, condition }) => of === cacheId && condition === "miss"),
   );
   return cacheAsideCalls.length > 0
-    ? [...new Set(cacheAsideCalls)]
+    ? unique(cacheAsideCalls)
     : cache.callees.filter(({ mode }) => mode === "synchronous");
 }
 

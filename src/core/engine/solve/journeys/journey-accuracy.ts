@@ -1,7 +1,7 @@
 import { callsOf, forEachStep, isFork, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
-import { addTo, appendTo } from "#src/core/util/collections.ts";
+import { addTo, appendTo, lookUpAll } from "#src/core/util/collections.ts";
 import { layeredAccuracy } from "../pools/pool-limited-delays.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
@@ -91,7 +91,7 @@ export class JourneyAccuracy {
 
   private compositionAccuracy(journey: number, features: JourneyFeatures): Accuracy {
     const related = new Set<number>(features.stations.keys());
-    const others = new Set([...related].flatMap((station) => this.journeysAt.get(station) ?? []));
+    const others = new Set(lookUpAll(this.journeysAt, [...related]));
     others.delete(journey);
     for (const other of others) {
       for (const station of this.featuresByJourney[other]?.stations.keys() ?? []) related.add(station);

@@ -2,7 +2,7 @@ import { composeDistribution } from "#src/core/engine/latency/distribution-cache
 import { distributionFromPieces } from "#src/core/engine/latency/distribution-pieces.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -111,7 +111,7 @@ function mergeVariants(group: readonly PathVariant[], nodes: readonly number[]):
   const [only] = group;
   if (only !== undefined && group.length === 1) return { ...only, nodes };
   return {
-    fraction: group.reduce((sum, { fraction }) => sum + fraction, 0),
+    fraction: sumBy(group, ({ fraction }) => fraction),
     nodes,
     distribution: once(() => {
       const terms = group.map(({ fraction, distribution }) => ({ weight: fraction, distribution: distribution() }));

@@ -1,7 +1,9 @@
 import { callsOf, forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { CallSite, Station } from "#src/core/engine/model/analysis-model.ts";
+import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveModel } from "../solve-model.ts";
@@ -65,7 +67,7 @@ function retriedQueues(
   if (calls === null) return null;
   const { isLastComeFirst, shedAfterMs } = safeguards.ofNode(station.node);
   const layout = queueLayout(station);
-  const serviceMs = (station.servers * station.queues) / capacityPerMs;
+  const serviceMs = serverCountOf(station) / capacityPerMs;
   const limiters = model.limiters.filter(({ node, queueCapacity }) => node === station.node && !queueCapacity);
   const cancelAfterMs = calls.map(({ site, timeoutMs }) =>
     safeguards.ofEdge(site.edge).cancelsOnTimeout ? timeoutMs : Number.POSITIVE_INFINITY,
@@ -80,7 +82,7 @@ function retriedQueues(
       station.maxWaitMs ?? station.patienceMs ?? Number.POSITIVE_INFINITY,
       Math.max(0, ...cancelAfterMs),
     ),
-    maxUtilization: Math.min(...limiters.map((limiter) => limitPerSecond(limiter) / 1000 / capacityPerMs)),
+    maxUtilization: minOf(limiters, (limiter) => limitPerSecond(limiter) / 1000 / capacityPerMs),
     // The newest request is served first, so most succeed however long the queue is.
     traffic: isLastComeFirst ? [] : calls.map((call) => retriedTraffic(call, idle, capacityPerMs, safeguards)),
   };
@@ -133,7 +135,7 @@ function findRetriedCalls(prepared: PreparedModel, station: number): readonly Re
         own.fraction +=
           Math.min(visits, unthrottled.arrivalsByStep.get(step) ?? 0) / (unthrottled.arrivals[station] ?? 1);
       const pool = step.op === "hold" ? model.stations[step.station] : undefined;
-      if (pool?.edge === null) threads = pool.servers * pool.queues;
+      if (pool?.edge === null) threads = serverCountOf(pool);
       for (const { call, isSync } of callsOf(step)) {
         const site = model.calls[call];
         const callee = reached.get(site?.routine ?? -1);

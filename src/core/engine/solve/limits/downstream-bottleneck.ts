@@ -1,3 +1,4 @@
+import { minOf } from "#src/core/util/collections.ts";
 import type { SaturationLoad } from "./saturation-loads.ts";
 
 /** Above this utilization, queueing delay grows faster than load and slows callers down. */
@@ -40,7 +41,7 @@ export function saturationUpperBound(
   isBounded: (station: number) => boolean,
 ): number | null {
   const isOpen = downstream.some((other) => !isBounded(other.station) && load >= MIN_QUEUEING_UTILIZATION * other.load);
-  return isOpen ? Math.min(ownLoad, ...downstream.map((other) => other.load)) : null;
+  return isOpen ? minOf(downstream, (other) => other.load, ownLoad) : null;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { excluding, sum, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { Evaluation } from "../evaluation.ts";
@@ -141,10 +142,7 @@ function stationSaturationLoads(
   const loads = model.stations.map((station, index) => {
     if ((prepared.stations[index]?.holds.length ?? 0) > 0) return Number.POSITIVE_INFINITY;
     const works = prepared.stations[index]?.works ?? [];
-    const workMs = works.reduce(
-      (sum, step) => sum + (unthrottled.arrivalsByStep.get(step) ?? 0) * step.demand.meanMs,
-      0,
-    );
+    const workMs = sumBy(works, (step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * step.demand.meanMs);
     return workMs > 0 ? (effectiveServers(station) * 1000) / workMs : Number.POSITIVE_INFINITY;
   });
   const nested = new Set(prepared.workerPools.flatMap(stationsIn));
@@ -161,9 +159,7 @@ function stationSaturationLoads(
       const inner = prepared.workerPools.filter((pool) => pool.station === station).flatMap(stationsIn);
       const innerPools = inner.filter((other) => dependencies.blockingStations.has(other));
       // Exclude nested pools. They're solved with the outer pool, so they can't saturate before it.
-      const blockingStations = new Set(
-        [...dependencies.blockingStations].filter((other) => !innerPools.includes(other)),
-      );
+      const blockingStations = new Set(excluding([...dependencies.blockingStations], innerPools));
       const idleCapacity = capacityAt(0);
       const isAboveLowest = isOnlyLowest && idleCapacity > lowest && capacityAt(lowest) > lowest;
       const load = isAboveLowest
@@ -191,7 +187,7 @@ function stationSaturationLoads(
 function effectiveServers(station: PreparedModel["model"]["stations"][number]): number {
   const all = sustainedServers(station);
   if (station.queueFractions === null || station.dispatch === "shared-queue") return all;
-  const total = station.queueFractions.reduce((sum, fraction) => sum + fraction, 0);
+  const total = sum(station.queueFractions);
   return total > 0 ? ((all / station.queues) * total) / Math.max(...station.queueFractions) : all;
 }
 

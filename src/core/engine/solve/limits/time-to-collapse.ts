@@ -2,6 +2,7 @@ import { meanAttempts } from "#src/core/engine/flow/outcome-probabilities.ts";
 import { serviceTimeDistribution } from "#src/core/engine/latency/service-time-distribution.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { bisect } from "#src/core/util/numbers.ts";
 
 /** Calls that are retried if they queue for too long. */
@@ -59,7 +60,7 @@ export function timeToCollapseMs(system: RetriedQueues): (utilization: number) =
     if (utilization >= 1) return 0;
     const diffusion = backlogProcess(system, utilization);
     const { variance, independentQueues, idleMs } = diffusion;
-    const longestTimeoutMs = Math.max(...system.traffic.map(({ timeoutMs }) => timeoutMs));
+    const longestTimeoutMs = maxOf(system.traffic, ({ timeoutMs }) => timeoutMs);
     const isBounded = system.maxWaitMs < MAX_TIMEOUTS * longestTimeoutMs;
     const stepMs = (idleMs + Math.min(system.maxWaitMs, MAX_TIMEOUTS * longestTimeoutMs)) / BACKLOG_STEPS;
     const offeredAt = (backlogMs: number) => offeredUtilization(system, diffusion, latencies, backlogMs);
@@ -193,9 +194,8 @@ function delayFactor(
   restoringDrift: number,
   stormDrift: number,
 ): number {
-  const fraction = traffic.reduce((sum, each) => sum + each.fraction, 0);
-  const mean = (of: (each: RetriedTraffic) => number) =>
-    traffic.reduce((sum, each) => sum + each.fraction * of(each), 0) / fraction;
+  const fraction = sumBy(traffic, (each) => each.fraction);
+  const mean = (of: (each: RetriedTraffic) => number) => sumBy(traffic, (each) => each.fraction * of(each)) / fraction;
   const timeoutMs = mean((each) => each.timeoutMs);
   // A burst of this length brings back retries that cause a longer one, however late they come.
   const maxHoldMs = timeoutMs * Math.max(1, (restoringDrift + stormDrift) / stormDrift ** 2);

@@ -1,6 +1,6 @@
 import { callsOf, childSteps, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { minOf, sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { programSum } from "../program-sum.ts";
 
@@ -50,7 +50,7 @@ export function findBlockingPaths(
     for (const { call, isSync } of callsOf(program)) {
       const site = model.calls[call];
       if (site === undefined) continue;
-      const continuesPath = path.length > 0 && isSync && staysBlocked(call, Math.min(...path.map(sizeOf)));
+      const continuesPath = path.length > 0 && isSync && staysBlocked(call, minOf(path, sizeOf));
       pending.push({ routine: site.routine, path: continuesPath ? path : [] });
     }
     const isQuorum = program.op === "parallel" && (program.needed ?? program.branches.length) < program.branches.length;

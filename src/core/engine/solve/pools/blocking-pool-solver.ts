@@ -2,7 +2,9 @@ import { serviceTimeDistribution } from "#src/core/engine/latency/service-time-d
 import { type OpenPoolSolution, type PoolArrivals, solveOpenPool } from "#src/core/engine/layered/open-pool.ts";
 import { PoolNetwork, type SolvedPool } from "#src/core/engine/layered/pool-network.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import { scaledStation } from "#src/core/engine/sizing/autoscaling.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
@@ -137,7 +139,7 @@ export class BlockingPoolSolver {
     if (holding === null) return null;
     // The network solution assumes the maximum instance count, so discard it if fewer instances are running.
     const inUse = scaledStation(spec, (factor * arrivals * holding.meanMs) / 1000);
-    if (inUse.servers * inUse.queues < spec.servers * spec.queues) return null;
+    if (serverCountOf(inUse) < serverCountOf(spec)) return null;
     const distribution = serviceTimeDistribution(open.saturatedHoldMs, Math.sqrt(solved.dispersionIndex));
     const saturatedState = this.callbacks.solve(station, [{ ratePerSecond: factor * arrivals, distribution }]);
     return withOpenPoolCorrection(
@@ -170,7 +172,7 @@ export class BlockingPoolSolver {
         // A nested pool is a simple queue if nothing queues behind it. Otherwise, its delay follows the queue behind it.
         const { children, stationIndex, serviceMs } = station;
         const isLast = children === null || open.meanServiceMs <= serviceMs * (1 + MAX_DOWNSTREAM_WAIT);
-        const reduction = Math.min(1, ...(children ?? []).map((child) => reductions[child.stationIndex] ?? 1));
+        const reduction = minOf(children ?? [], (child) => reductions[child.stationIndex] ?? 1, 1);
         const wait = isLast
           ? withPacedTail(station, parts, capAtOpenWait(open, networkWait))
           : {

@@ -1,5 +1,7 @@
 import { callsOf, childSteps, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
+import { sum } from "#src/core/util/collections.ts";
 
 /**
  * Returns each station's maximum concurrency: the size of the smallest upstream pool on each path, summed over paths.
@@ -14,7 +16,7 @@ export function computePoolBounds(model: AnalysisModel, journeys: readonly numbe
   });
   const sizeOf = (pool: number): number => {
     const station = model.stations[pool];
-    return station === undefined ? Number.POSITIVE_INFINITY : station.servers * station.queues;
+    return station === undefined ? Number.POSITIVE_INFINITY : serverCountOf(station);
   };
   const walk = (program: Program, pool: number): void => {
     if (usesStation(program)) pools[program.station]?.set(pool, sizeOf(pool));
@@ -32,7 +34,5 @@ export function computePoolBounds(model: AnalysisModel, journeys: readonly numbe
     entered.add(key);
     walk(program, next.pool);
   }
-  return pools
-    .map((sizes) => [...sizes.values()].reduce((sum, size) => sum + size, 0))
-    .map((sum) => sum || Number.POSITIVE_INFINITY);
+  return pools.map((sizes) => sum([...sizes.values()])).map((sum) => sum || Number.POSITIVE_INFINITY);
 }

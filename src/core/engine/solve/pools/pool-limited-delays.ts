@@ -12,6 +12,7 @@ import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { fitWaitDistribution, type WaitMoments } from "#src/core/engine/queueing/wait-distribution.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { StationState } from "../station-types.ts";
@@ -77,9 +78,9 @@ export function openVariabilityFactor(
 ): number | null {
   const waitMs = solution?.meanWaitMs ?? null;
   const load = (arrivalsPerSecond * meanServiceMs) / 1000;
-  const exponential = queueGroups.reduce(
-    (sum, { fraction, count, servers }) => sum + fraction * count * meanWaitMMc(servers, fraction * load),
-    0,
+  const exponential = sumBy(
+    queueGroups,
+    ({ fraction, count, servers }) => fraction * count * meanWaitMMc(servers, fraction * load),
   );
   const isKnown = waitMs !== null && exponential > MIN_WAIT && Number.isFinite(exponential);
   return isKnown && (solution?.rejectedFraction ?? 0) < 1e-6 ? waitMs / (exponential * meanServiceMs) : null;

@@ -2,6 +2,7 @@ import { constantDistribution, exponentialDistribution } from "#src/core/engine/
 import { mixture } from "#src/core/engine/latency/mixture.ts";
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { MAX_TOKENS, solveLimitedConcurrency } from "#src/core/engine/queueing/limited-concurrency.ts";
 import type { StationState } from "../station-types.ts";
@@ -19,7 +20,7 @@ export function queuesBehindPools(model: AnalysisModel): ReadonlyMap<number, num
   for (const { edge, program } of model.routines) {
     if (edge === null || program.op !== "hold") continue;
     const call = lastCall(program.body);
-    const visit = call === null ? undefined : model.routines[model.calls[call]?.routine ?? -1];
+    const visit = call === null ? undefined : calledRoutine(model, call);
     const first = visit === undefined ? null : firstWork(visit.program);
     const previous = candidates.get(program.station);
     candidates.set(program.station, previous === undefined || previous === first ? first : null);

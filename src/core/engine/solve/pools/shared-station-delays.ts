@@ -4,7 +4,7 @@ import { addMetrics, type PopulationMetrics, zeroMetrics } from "#src/core/engin
 import type { LayeredStation } from "#src/core/engine/layered/layered-station.ts";
 import { SharedQueue } from "#src/core/engine/layered/shared-queue.ts";
 import { MIN_VARIABILITY_FACTOR } from "#src/core/engine/layered/variability-factors.ts";
-import { sum, unique } from "#src/core/util/collections.ts";
+import { minOf, sum, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { arrivalScvOf, queueGroupsOf } from "../queue-groups.ts";
@@ -165,7 +165,7 @@ function exponentialSize(
   const { unthrottled, sharedStations } = prepared;
   const { pool, size, timeMs } = caller;
   const workMs = sharedStations.get(station)?.workMs ?? 0;
-  const servers = Math.min(...layeredStation.queueGroups.map((queue) => queue.servers / queue.fraction));
+  const servers = minOf(layeredStation.queueGroups, (queue) => queue.servers / queue.fraction);
   const holdMs = (unthrottled.arrivals[pool] ?? 0) * meanOverBodies(prepared, pool, unthrottled, timeMs);
   const busy = Math.min(size, (servers * holdMs) / workMs);
   const variabilityFactor = Math.max(

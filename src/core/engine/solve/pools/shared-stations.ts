@@ -1,7 +1,7 @@
 import { isFork, someStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { sum, unique } from "#src/core/util/collections.ts";
+import { excluding, minOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { visitCounter } from "../program-sum.ts";
 import { type BlockingPath, createStaysBlockedCheck, findBlockingPaths } from "./blocking-paths.ts";
 import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
@@ -100,7 +100,7 @@ function addSharedStations(
     const own = membersAt(context, pool, station, paths[station] ?? []);
     const between = own.length === 0 ? null : stepsBetween(context, pool.station, new Set([station]));
     if (between === null) return [];
-    const size = Math.min(...own.map(({ parentPool }) => sizeOf(context, parentPool)));
+    const size = minOf(own, ({ parentPool }) => sizeOf(context, parentPool));
     const blocking = between.steps.flatMap(({ blockingStations }) => blockingStations);
     const isSelfContained = blocking.every((one) => one === station || inside.includes(one));
     return isSelfContained && between.calls.every((call) => staysBlocked(call, size)) ? own : [];
@@ -131,7 +131,7 @@ function membersAt(
 ): readonly PoolMember[] {
   const paths = all
     .filter((path) => path.includes(pool.station) && !path.includes(station))
-    .map((path) => path.slice(path.indexOf(pool.station)).filter((one) => !pool.uncontended.includes(one)));
+    .map((path) => excluding(path.slice(path.indexOf(pool.station)), pool.uncontended));
   const parentPools = unique(paths.map((path) => path.at(-1) ?? -1));
   const isMember = (one: number): boolean => one === pool.station || pool.members.some((own) => own.station === one);
   if (!paths.flat().every(isMember) || paths.some((path) => path.slice(0, -1).some((one) => parentPools.includes(one))))
@@ -165,7 +165,7 @@ function describeSharedStation(
   const parentPoolsIn = ({ shared }: WorkerPool) =>
     shared.filter((one) => one.station === station).map(({ parentPool }) => parentPool);
   const parentPools = pools.flatMap(parentPoolsIn);
-  const total = parentPools.reduce((sum, home) => sum + sizeOf(context, home), 0);
+  const total = sumBy(parentPools, (home) => sizeOf(context, home));
   if (parentPools.length === 0 || parentPools.length > MAX_CALLERS || total > MAX_TOTAL_POOL_SIZE) return null;
   const [visits, timeMs] = [visitCounter(model, station, false), meanTimeEstimator(model, () => 0)];
   const limits = pools
@@ -176,7 +176,7 @@ function describeSharedStation(
   const routines = model.routines.flatMap(({ program }, routine) => (someStep(program, isVisit) ? [routine] : []));
   return {
     callers: parentPools.map((pool) => ({ pool, size: sizeOf(context, pool), visits, timeMs })),
-    timeoutMs: Math.min(...limits.map((ms) => ms ?? Number.POSITIVE_INFINITY)),
+    timeoutMs: minOf(limits, (ms) => ms ?? Number.POSITIVE_INFINITY),
     routines,
     workMs: workAt(context, station),
   };

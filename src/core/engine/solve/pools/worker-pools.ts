@@ -1,7 +1,8 @@
 import { callsOf, childSteps, forEachStep, isFork, someStep } from "#src/core/engine/flow/program-walk.ts";
 import { MAX_SHARING_POOL_SIZE } from "#src/core/engine/layered/shared-flow-equivalent.ts";
 import type { Program, Station } from "#src/core/engine/model/analysis-model.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { calledRoutine, serverCountOf } from "#src/core/engine/model/model-queries.ts";
+import { excluding, maxOf, minOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { PreparedModel, SolveStep } from "../prepared-model.ts";
@@ -60,7 +61,7 @@ export function findPoolRoots(context: PoolContext): readonly number[] {
       const station = model.stations[index];
       if (station === undefined || stations[index]?.works.length !== 0) return [];
       if (station.edge !== null && !oversizedNodes.has(station.node) && !leadsToPool(context, index)) return [];
-      const size = station.servers * station.queues;
+      const size = serverCountOf(station);
       // An autoscaled station counts as a pool at its maximum instance count, unless its connection pools scale with
       // it.
       const { autoscaling: _, ...atMaxScale } = station;
@@ -132,10 +133,10 @@ export function buildWorkerPool(
     const { works = [], holds = [] } = stations[station] ?? {};
     if (spec === undefined || !isSimpleFcfs(spec) || (works.length > 0 && holds.length > 0)) continue;
     spend(maxPathLength(allPaths) * allPaths.length * (members.length + uncontended.length));
-    const own = allPaths.map((path) => path.filter((pool) => !uncontended.includes(pool)));
+    const own = allPaths.map((path) => excluding(path, uncontended));
     if (!own.flat().every(isMember)) continue;
-    const maxConcurrent = size * Math.max(...bodies.map(visitCounter(model, station, true)));
-    const servers = Math.min(...queueGroupsOf(spec).map((group) => group.servers));
+    const maxConcurrent = size * maxOf(bodies, visitCounter(model, station, true));
+    const servers = minOf(queueGroupsOf(spec), (group) => group.servers);
     if (servers >= maxConcurrent) uncontended.push(station);
     else if (spec.patienceMs === null && (spec.queueLimit ?? maxConcurrent) + servers >= maxConcurrent) {
       const member = toPoolMember(context, station, own, members);
@@ -150,7 +151,7 @@ export function buildWorkerPool(
 }
 
 function maxPathLength(paths: readonly BlockingPath[]): number {
-  return Math.max(...paths.map(({ length }) => length));
+  return maxOf(paths, ({ length }) => length);
 }
 
 export function isSimpleFcfs({
@@ -231,7 +232,7 @@ export function programsIn({ model }: PoolContext, bodies: readonly Program[]): 
   for (const program of programs) {
     forEachStep(program, (step) => {
       for (const { call, isSync } of callsOf(step)) {
-        const called = model.routines[model.calls[call]?.routine ?? -1]?.program;
+        const called = calledRoutine(model, call)?.program;
         if (isSync && called !== undefined) programs.add(called);
       }
     });
