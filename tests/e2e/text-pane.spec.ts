@@ -89,7 +89,7 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
   await expectText(page, `${renamed} # just typed`);
 });
 
-test("the pane works by keyboard, and its keys don't reach the canvas", { tag: "@prove" }, async ({ page }) => {
+test("the pane works by keyboard, and its keys don't reach the canvas", async ({ page }) => {
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key);
   };
@@ -109,8 +109,8 @@ test("the pane works by keyboard, and its keys don't reach the canvas", { tag: "
   await expect(cards(page)).toHaveCount(4);
   await expectText(page, shop);
 
-  await press("Control+Home", "Control+.");
-  await expect.poll(() => editor(page).evaluate(readText)).toContain("% reads");
+  await press("Control+Home", "Control+.", "Enter");
+  await expect.poll(() => editor(page).evaluate(readText)).toContain("90% reads -> shop");
   await press("Control+End");
   await page.keyboard.type("shop -> lock (redsi)");
   await expect(page.getByText(/^Line 3: /)).toBeVisible();
@@ -125,6 +125,16 @@ test("the pane works by keyboard, and its keys don't reach the canvas", { tag: "
   await press("Control+e");
   await expect(page.getByRole("complementary", { name: "Component palette" })).toBeVisible();
   await expect(componentNode(page, "Mailer")).toBeInViewport();
+});
+
+test("a changed name renames every line, or adds a component on request", { tag: "@prove" }, async ({ page }) => {
+  await openShop(page);
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.type("web");
+  await expectText(page, shop.replaceAll("shop", "webshop"));
+  await button(page, "Add a new component instead").click();
+  await expectText(page, shop.replace("\nshop", "\n+webshop"));
+  await expect(cards(page)).toHaveCount(5);
 });
 
 test("text from an input method applies only when it's confirmed", { tag: "@prove" }, async ({ page, context }) => {

@@ -18,7 +18,8 @@ function describeLoad(session: SessionState, id: string): readonly string[] {
   const { design, nodeMetrics } = session;
   const node = design.nodes.get(id);
   const kind = node && catalog.get(node.kind);
-  if (!kind || !shouldShowMetrics(session)) return [];
+  if (!kind) return [];
+  if (!shouldShowMetrics(session)) return [`${recordName(node)}: ${kind.title}`];
   const card = cardAppearance(node, kind, { facts: designFactsOf(design, catalog, id), metrics: nodeMetrics.get(id) });
   const numbers = [card.throughput, card.status].flatMap((metric) => (metric ? formatCardMetric(metric) : []));
   return [`${recordName(node)}: ${numbers.join(", ") || card.caption}`];

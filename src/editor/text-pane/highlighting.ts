@@ -4,6 +4,9 @@ import { highlight } from "#src/editor/shared/text-syntax/highlight.ts";
 import { parseLine } from "#src/editor/shared/text-syntax/parse-line.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 
+/** A line would otherwise wrap after the hyphen of an arrow. */
+const unbroken = Decoration.mark({ class: "unbroken" });
+
 /** `at` covers whole lines. */
 function colorLines(doc: Text, at: TextRange): Range<Decoration>[] {
   const marks: Range<Decoration>[] = [];
@@ -12,9 +15,10 @@ function colorLines(doc: Text, at: TextRange): Range<Decoration>[] {
     for (const { from, to, color } of highlight(line, parseLine(line)))
       if (color)
         marks.push(Decoration.mark({ attributes: { style: `color: ${color}` } }).range(offset + from, offset + to));
+    for (const { index } of line.matchAll(/->/g)) marks.push(unbroken.range(offset + index, offset + index + 2));
     offset += line.length + 1;
   }
-  return marks;
+  return marks.sort((first, second) => first.from - second.from);
 }
 
 /** Colors the visible lines. An edit recolors only the lines that it touches. */

@@ -1,7 +1,10 @@
+import { cursorLineEnd } from "@codemirror/commands";
 import { type EditorState, type Extension, StateField, Transaction } from "@codemirror/state";
-import { Decoration, EditorView, WidgetType } from "@codemirror/view";
+import { Decoration, EditorView, keymap, WidgetType } from "@codemirror/view";
 import type { TextHint } from "#src/io/live-text/text-view.ts";
 import { textViewField } from "./text-view-field.ts";
+
+const acceptEvent = "input.paste.hint";
 
 /** Writes a guess into the text and selects its value, so that typing replaces it. */
 export function acceptHint(view: EditorView, { offset, text }: TextHint): void {
@@ -9,7 +12,7 @@ export function acceptHint(view: EditorView, { offset, text }: TextHint): void {
   const value = /(?<=\W|\bx)\d[\d.]*/.exec(text) ?? /\w[\w .-]*/.exec(text);
   const anchor = offset + (value?.index ?? 0);
   const selection = { anchor, head: anchor + (value?.[0].length ?? 0) };
-  view.dispatch({ changes: { from: offset, insert: text }, selection, userEvent: "input.paste" });
+  view.dispatch({ changes: { from: offset, insert: text }, selection, userEvent: acceptEvent });
   view.focus();
 }
 
@@ -51,21 +54,23 @@ class HintWidget extends WidgetType {
   }
 }
 
-/** True from a keystroke until the cursor is moved. That line's hints hide meanwhile, because they would jump around. */
-const isTypingField = StateField.define<boolean>({
-  create: () => false,
-  update(isTyping, transaction) {
-    if (transaction.selection === undefined) return isTyping;
-    return /^(?:input\.(?:type|comp)|delete)/.test(transaction.annotation(Transaction.userEvent) ?? "");
-  },
+/** The user event that last moved the cursor. */
+const lastEventField = StateField.define<string>({
+  create: () => "",
+  update: (event, transaction) =>
+    transaction.selection ? (transaction.annotation(Transaction.userEvent) ?? "") : event,
 });
 
 export const hints: Extension = [
-  isTypingField,
-  EditorView.decorations.compute([textViewField, isTypingField], (state) => {
+  lastEventField,
+  // Enter confirms an accepted value, which it would otherwise replace.
+  keymap.of([{ key: "Enter", run: (view) => view.state.field(lastEventField) === acceptEvent && cursorLineEnd(view) }]),
+  EditorView.decorations.compute([textViewField, lastEventField], (state) => {
+    // A line's hints would jump around while it's typed.
+    const isTyping = /^(?:input\.(?:type|comp)|delete)/.test(state.field(lastEventField));
     const widgets = state
       .field(textViewField)
-      .hints.filter(({ offset }) => !(state.field(isTypingField) && isInCursorLine(state, offset)))
+      .hints.filter(({ offset }) => !(isTyping && isInCursorLine(state, offset)))
       .map((hint) => Decoration.widget({ widget: new HintWidget(hint), side: 1 }).range(hint.offset));
     return Decoration.set(widgets, true);
   }),

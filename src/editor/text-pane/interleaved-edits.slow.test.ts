@@ -4,6 +4,7 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { seededRandom } from "#src/core/util/random.ts";
+import { nameKeyOf } from "#src/io/live-text/bind-reading.ts";
 import { findDifferences } from "#src/io/live-text/compare-text.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { readText } from "#src/io/live-text/read-text.ts";
@@ -30,9 +31,9 @@ function untouchedLines(before: Design, after: Design): string[] {
         journeys.get(id)?.source,
         nodes.get(id)?.parent,
       ])
-        names.add(nodes.get(end ?? "")?.name?.toLowerCase());
+        names.add(nameKeyOf(nodes.get(end ?? "") ?? {}));
   const touched = mentions.filter(
-    ({ node, name }) => names.has(name.toLowerCase()) || names.has(before.nodes.get(node)?.name?.toLowerCase()),
+    ({ node, name }) => names.has(nameKeyOf({ name })) || names.has(nameKeyOf(before.nodes.get(node) ?? {})),
   );
   const ranges = touched.flatMap(({ at, body }) => [
     lineAt(text, at.from),

@@ -36,7 +36,9 @@ const basics: Extension = [
   lineNumbers(),
   highlightActiveLine(),
   highlightActiveLineGutter(),
-  placeholder("Type a design, such as:\nusers 1k/s -> api -> redis, postgres"),
+  placeholder(
+    "Type a design, such as:\nusers 1k/s -> api x4 -> redis, postgres\napi -> stripe: on write\nbackend { api, redis }",
+  ),
   keymap.of(defaultKeymap),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({
@@ -93,7 +95,7 @@ export function mountEditor(host: HTMLElement, session: Session, engine: TextEng
     await sync.flush();
     if (!isOpen) return;
     // The editor appears with its text, so that nothing can be typed into the wrong line.
-    if (!view.dom.isConnected) root.append(view.dom);
+    if (!view.dom.isConnected) root.replaceChildren(view.dom);
     const text = ui.get(textRequestSlice);
     if (text === null) return;
     ui.set(textRequestSlice, null);
@@ -125,6 +127,7 @@ function createRoot(host: HTMLElement): ShadowRoot {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(css);
   root.adoptedStyleSheets = [sheet];
+  root.append(Object.assign(document.createElement("p"), { role: "status", textContent: "Loading…" }));
   // The page's listeners can't tell that the host is a text field, and would act on the canvas.
   for (const type of ["copy", "cut", "paste"]) host.addEventListener(type, (event) => event.stopPropagation());
   host.addEventListener("keydown", (event) => {

@@ -24,6 +24,7 @@ export function currentProblem(state: EditorState): ParseWarning | undefined {
 export function applyQuickFix(view: EditorView): void {
   const fix = currentProblem(view.state)?.quickFix;
   if (fix === undefined || view.state.readOnly) return;
-  view.dispatch({ changes: { ...fix.at, insert: fix.replacement }, userEvent: "input.paste" });
+  // The fix continues the typing on its line, so it can take back a rename.
+  view.dispatch({ changes: { ...fix.at, insert: fix.replacement } });
   view.focus();
 }

@@ -2,6 +2,7 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, type ViewUpdate } from "@codemirror/view";
 import { type ReactElement, useCallback, useState } from "react";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
+import { textPaneToggle } from "#src/editor/ui-store/text-pane-state.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { mountEditor } from "./mount-editor.ts";
@@ -36,11 +37,14 @@ function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactEleme
   const problem = currentProblem(state);
   return (
     <div className={styles["footer"]}>
+      <button type="button" className={styles["close"]} onClick={textPaneToggle.toggle}>
+        Close text
+      </button>
       <span aria-live="polite" data-note={problem?.isNote}>
         {problem && `Line ${state.doc.lineAt(problem.at.from).number}: ${problem.text} `}
       </span>
       {problem?.quickFix && !state.readOnly && (
-        <button type="button" onClick={() => applyQuickFix(view)}>
+        <button type="button" onMouseDown={(event) => event.preventDefault()} onClick={() => applyQuickFix(view)}>
           {problem.quickFix.label.replace(/^(.+)\?$/, "Use $1")}
         </button>
       )}
@@ -55,6 +59,9 @@ function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactEleme
           )}
         </p>
       )}
+      <a href="#/manual/text-syntax" target="_blank" rel="noreferrer">
+        Syntax help
+      </a>
     </div>
   );
 }

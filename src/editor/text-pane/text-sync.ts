@@ -1,4 +1,5 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
+import { applyChange, diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, idsOf } from "#src/core/util/collections.ts";
@@ -41,8 +42,8 @@ interface Run {
   readonly area: PlacementArea;
   /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
   revert: ChangeSet;
-  /** True once the run has changed the design. */
-  readonly hasStep?: boolean;
+  /** The design before the run's undo step. After a cut, `base` is older. */
+  readonly start: Design;
 }
 
 /** Longer than the gap between most keystrokes, because each update renders the canvas and starts an analysis. */
@@ -78,7 +79,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       return;
     }
     const base = run && source === "remote" ? rebase(run.base, before, change) : null;
-    run = run && base && { ...run, base };
+    run = run && base && { ...run, base, start: applyChange(run.start, change) };
     isUndoing ||= isUndo;
     void flush();
   });
@@ -147,7 +148,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const base = run?.revert.empty && isCut(run.base, design) ? run.base : getState().design;
     // The canvas is only narrow while the pane is open, so its shape mustn't decide the layout.
     const area = definedFields({ center: uiStore(session).get(placementAreaSlice)?.().center });
-    return { id, base, area, revert: ChangeSet.empty(settled.length) };
+    return { id, base, start: design, area, revert: ChangeSet.empty(settled.length) };
   }
 
   async function applyBatch(batch: Batch): Promise<void> {
@@ -168,7 +169,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     isApplying = false;
     if (rejection === null) stored = wording;
     else session.notify("problem", rejection);
-    run = { ...current, revert: textChanges(view.text, typed), hasStep: current.hasStep || shown !== design };
+    run = { ...current, revert: textChanges(view.text, typed) };
     shown = design;
     batches.shift();
     settled = text;
@@ -216,7 +217,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
 
   /** An invalid line isn't in the undo history, so if it's all that the last run typed, undo only reverts that line. */
   function undo(): void {
-    const hasStep = run === null ? getState().canUndo : run.hasStep;
+    const hasStep = run === null ? getState().canUndo : !isEmpty(diffDesigns(run.start, design));
     if (hasStep || settled.toString() === stored) session.undo();
     else [shown, run, isUndoing] = [null, null, true];
   }

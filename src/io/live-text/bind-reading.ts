@@ -60,6 +60,8 @@ export function bindReading(reading: Reading, design: Design, likelyIdOf: IdLook
   const journeys = match<Journey>(own.journeys, ({ source }) => ({ source: nodes(source) }), design.journeys, [
     ({ source, name }) => `${source} ${name}`,
     nameKeyOf,
+    // A guessed operation can change, and the journey's name with it.
+    ({ source, name, guessed }) => `${source} ${guessed?.["operation"] ?? name}`,
     ({ source, operation = "read", route }) => `${source} ${operation} ${route === undefined}`,
   ]);
 

@@ -6,7 +6,7 @@ const users = "users reads 900/s writes 100/s";
 
 const ticketing = `fans 4k/s« 90% reads»
 fans -> cdn -> alb -> gateway
-gateway -> events« (service)» x6, booking« (service)»
+gateway -> events x6, booking
 events -> redis 95% hit rate
 events -> events db«: on miss»
 booking -> orders db (multi-AZ)
@@ -29,7 +29,7 @@ test.each([
   `${users} -> api -> mysql, datadog«: 1%»; api -> datadog`,
   `${users} -> api -> mysql -> kafka«: on write, async»`,
   `${users} -> api -> redis: 200 followers per post«, x200»`,
-  `${users} -> zorp« (service)» (x2) -> mysql`,
+  `${users} -> zorp« (service)» (x2), mysql`,
   `${users} -> api -> mysql, stripe, locks (redsi)`,
   `${users} -> api -> mysql, [stripe, twilio]: timeout 2s`,
   `${users} -> api -> (mysql, stripe, twilio): timeout 2s`,

@@ -48,6 +48,8 @@ function nodeHint({ record, values, label, reason }: Guess, own: readonly NodeMe
     return [{ offset, text: ` ${formatPercent(Number(hitRatio))} hit rate`, reason }];
   // A client is obvious from its rate, and an explicit worker would lose its guessed speed.
   if (!kind || kind === "client" || kind === "worker" || mention.typeText) return [];
+  // A service that makes calls is obvious too. One that makes none could as well be a database.
+  if (kind === "service" && callsAt(design, "source", record).length > 0) return [];
   return [{ offset: mention.at.to, text: ` (${label})`, reason }];
 }
 

@@ -5,7 +5,7 @@ import { bindReading, nameKeyOf } from "./bind-reading.ts";
 import { factTables, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
 import { readAlone } from "./read-text.ts";
-import { applyPatches, lineAt, type Patch, sliceOf } from "./text-patches.ts";
+import { applyPatches, lineAt, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 
 interface Token {
@@ -53,7 +53,7 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
   const nameIn = ({ design }: Reading, { mention }: Token) => nameKeyOf(design.nodes.get(mention?.node ?? "") ?? {});
   const [oldNames, names] = [namesOf(before), namesOf(alone)];
   const likelyIds = new Map<string, string>();
-  const newNames = new Map<string, string>();
+  const newNames = new Map<string, NodeMention>();
   const unchanged: (readonly [string, NodeMention])[] = [];
   for (const { old, next } of align(tokensOf(before), tokensOf(alone))) {
     const [removed = [], added = []] = [old, next].map((tokens) => tokens.filter(({ mention }) => mention));
@@ -64,20 +64,37 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
       const { node } = token.mention;
       const isSame = nameIn(before, token) === nameIn(alone, other);
       if (token.text === other.text) unchanged.push([node, other.mention]);
-      else if (old.length === 1 && other.mention.name !== "" && !isSame && !oldNames.has(nameIn(alone, other)))
-        newNames.set(node, other.text);
+      else if (
+        old.length === 1 &&
+        !oldNames.has(nameIn(alone, other)) &&
+        isRename(before, token.mention, other.mention)
+      )
+        newNames.set(node, other.mention);
       if (isSame || !names.has(nameIn(before, token))) likelyIds.set(other.mention.node, node);
     }
   }
-  const patches = unchanged.flatMap(([node, { at }]): Patch[] => {
-    const text = newNames.get(node);
-    return text === undefined ? [] : [{ ...at, text }];
+  if (!renamesOthers) return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true);
+  const patches = unchanged.flatMap(([node, { at }]) => {
+    const edited = newNames.get(node);
+    return edited === undefined ? [] : { ...at, text: sliceOf(typed, edited.at), edited };
   });
-  if (renamesOthers) {
-    const renamed = readEdit(before, applyPatches(typed, patches), base, false);
-    return readEdit(before, withRenamedReferences(before, renamed), base, false);
-  }
-  return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true);
+  const renamed = readEdit(before, applyPatches(typed, patches), base, false);
+  const reading = readEdit(before, withRenamedReferences(before, renamed), base, false);
+  const span = reading.mentions[alone.mentions.findIndex((each) => each === patches[0]?.edited)]?.span;
+  if (span === undefined) return reading;
+  const quickFix = { label: "Add a new component instead", at: span, replacement: `+${sliceOf(reading.text, span)}` };
+  return {
+    ...reading,
+    problems: [{ at: span, text: "Renamed on every line.", isNote: true, quickFix }, ...reading.problems],
+  };
+}
+
+/** A copy of a line is the start of a new line, and "+" asks for a new component. */
+function isRename({ text }: Reading, old: NodeMention, next: NodeMention): boolean {
+  const [lines, line] = [text.split("\n"), sliceOf(text, lineAt(text, old.at.from))];
+  // Journey blocks often repeat a call, so an indented line is a copy only if it's next to the original.
+  const isCopy = /^\s/.test(line) ? text.includes(`${line}\n${line}\n`) : lines.indexOf(line) < lines.lastIndexOf(line);
+  return next.name !== "" && !isCopy && (old.isForcedNew || !next.isForcedNew);
 }
 
 /** Call options can name a journey, as in `{"Browse": 2}`, or a cache, as in "on miss of redis". */

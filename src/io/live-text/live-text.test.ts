@@ -115,6 +115,19 @@ describe("a text edit", () => {
     expect(showText(editText(renamed, typed).design).text).toBe(typed);
   });
 
+  it("adds a component if the name changes in a copy of a line", () => {
+    const copied = editText(shop, `${text}\napp servers ~> kafka`).design;
+    const { design } = editText(copied, `${text}\napp servers ~> sqs`);
+    expect(design.nodes.get("kafka")).toEqual(shop.nodes.get("kafka"));
+    expect(design.nodes.size).toBe(shop.nodes.size + 1);
+  });
+
+  it("positions a group whose braces came first as if it was typed at once", () => {
+    const typed = `${text}\nmoney { stripe }`;
+    const withBraces = editText(shop, `${text}\nmoney {}`).design;
+    expect(editText(withBraces, typed).design.nodes).toEqual(editText(shop, typed).design.nodes);
+  });
+
   it("removes only what no other line mentions", () => {
     const { design } = editText(shop, text.replace(/app servers -> redis.*\n/, ""));
     expect([...shop.nodes.keys()].filter((id) => !design.nodes.has(id))).toEqual(["redis"]);

@@ -7,6 +7,9 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";
 import { type Guessable, isGuessed } from "#src/core/design/guesses.ts";
 import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
+import { childrenOf } from "#src/core/design/queries.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
@@ -20,7 +23,7 @@ import { positionNewNodes } from "../text-syntax/plan-text.ts";
 import { onlyIn } from "./compare-text.ts";
 
 interface MergeArgs {
-  /** What the text said before and after the edit, with the IDs of the design. */
+  /** The text's records before and after the edit, with the IDs of the design. */
   readonly before: Design;
   readonly after: Design;
   readonly area: PlacementArea;
@@ -52,7 +55,15 @@ export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) 
     const isResplit = sources.has(journey.source) && isGuessed(journey, "operation");
     if (isResplit || !sameJson(old, journey)) draft.journeys.set(journey.id, mergeJourney(current, old, journey));
   }
-  positionNewNodes(draft, moveIntoGroups(draft, new Set(onlyIn(after, base, "nodes"))), area);
+  const added = new Set(onlyIn(after, base, "nodes"));
+  // Braces are typed before their contents, so a group gets its position with its first members.
+  for (const { id, size, locked } of base.nodes.values()) {
+    const group = size?.height === emptyContainerSize.height && !locked && draft.nodes.get(id);
+    if (!group || childrenOf(base, id).length > 0 || childrenOf(after, id).length === 0) continue;
+    draft.nodes.set(id, omit(group, "position"));
+    added.add(id);
+  }
+  positionNewNodes(draft, moveIntoGroups(draft, added), area);
 
   const inTextOrder = <Item extends { readonly id: string }>(table: Table<Item>, order: Table<Item>) =>
     indexById(lookUpAll(table, [...order.keys(), ...table.keys()]));
@@ -77,7 +88,7 @@ function mergeJourney(current: Journey | undefined, before: Journey | undefined,
   return { ...merged, ...definedFields({ name, operation, ratePerSecond, guessed: isInferred ? guessed : undefined }) };
 }
 
-/** A change of a stated fact always applies. A change of a guess applies only if the design made the same guess. */
+/** A change of an explicit fact always applies. A change of a guess applies only if the design made the same guess. */
 function mergeRecord<Item extends Guessable>(current: Item | undefined, before: Item | undefined, after: Item): Item {
   if (current === undefined || before === undefined) return { ...current, ...after };
   const entriesOf = ({ guessed, ...record }: Item) =>

@@ -69,6 +69,10 @@ function readWithout(text: string, errors: readonly ParseWarning[]): Reading {
       ...errors,
       ...plan.warnings,
       ...mentions.flatMap((mention) => findUnfinished(text, mention)),
+      ...Array.from(text.matchAll(/(?<=^[ \t]{0,99}),/gm), ({ index }) => ({
+        at: lineAt(text, index),
+        text: "A line can't start with a comma. Join it to the line above.",
+      })),
       ...(added.ok ? [] : [{ at: lineAt(text, 0), text: added.problem.message }]),
     ],
     isReadable: added.ok && plan.error === null,

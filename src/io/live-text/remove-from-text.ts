@@ -35,11 +35,14 @@ export function commentsIn({ parsed, text }: Comparison, range: TextRange): read
 /** Line order is call order, so a connection must follow the earlier ones of its source. */
 function findOutOfOrder({ design, wanted, linksOf }: Comparison): readonly string[] {
   const ranks = new Map([...wanted.edges.keys()].map((id, rank) => [id, rank]));
+  // A new line can't come before one with the same ends, because the two would read as one connection.
+  const missing = lookUpAll(wanted.edges, onlyIn(wanted, design, "edges"));
   const lowest = new Map<string, number>();
-  return [...design.edges.values()].reverse().flatMap(({ id, source, drawnOnly }) => {
+  return [...design.edges.values()].reverse().flatMap(({ id, source, target, drawnOnly }) => {
     const rank = ranks.get(id);
     if (rank === undefined || drawnOnly || linksOf(id).length === 0) return [];
-    if (rank > (lowest.get(source) ?? rank)) return id;
+    const twin = missing.find((edge) => edge.source === source && edge.target === target);
+    if (rank > (ranks.get(twin?.id ?? id) ?? rank) || rank > (lowest.get(source) ?? rank)) return id;
     lowest.set(source, rank);
     return [];
   });

@@ -16,7 +16,7 @@ export interface Link {
   readonly to: NodeMention;
 }
 
-/** What a text says, and where. Its IDs are those of the design that the text belongs to. */
+/** A text's records and their ranges. Its IDs are those of the design that the text belongs to. */
 export interface Reading {
   readonly text: string;
   readonly parsed: ParsedText;
