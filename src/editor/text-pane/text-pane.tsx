@@ -8,7 +8,7 @@ import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { mountEditor } from "./mount-editor.ts";
 import { applyQuickFix, currentProblem } from "./problems.ts";
 import styles from "./text-pane.module.css";
-import { hidesGuesses, textViewField } from "./text-view-field.ts";
+import { hidesGuesses, setTextView, textViewField } from "./text-view-field.ts";
 
 /** The design in the text syntax. An edit in either one changes the other. */
 export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElement {
@@ -21,7 +21,9 @@ export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElem
       mountEditor(host, session, engine, [
         EditorState.readOnly.of(isReadOnly),
         hidesGuesses.of(isRedacted),
-        EditorView.updateListener.of(setUpdate),
+        EditorView.updateListener.of((next) => {
+          if (affectsFooter(next)) setUpdate(next);
+        }),
       ]),
     [session, engine, isReadOnly, isRedacted],
   );
@@ -31,6 +33,12 @@ export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElem
       {update && <Footer view={update.view} state={update.state} />}
     </div>
   );
+}
+
+/** Most keystrokes leave the footer as it is, so they skip rendering it. */
+function affectsFooter({ startState, transactions }: ViewUpdate): boolean {
+  const isRefreshed = transactions.some(({ effects }) => effects.some((effect) => effect.is(setTextView)));
+  return isRefreshed || startState.field(textViewField).problems.length > 0;
 }
 
 function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactElement {

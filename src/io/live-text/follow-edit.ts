@@ -80,7 +80,8 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
   });
   const renamed = readEdit(before, applyPatches(typed, patches), base, false);
   const reading = readEdit(before, withRenamedReferences(before, renamed), base, false);
-  const span = reading.mentions[alone.mentions.findIndex((each) => each === patches[0]?.edited)]?.span;
+  const [first] = patches;
+  const span = first && reading.mentions[alone.mentions.indexOf(first.edited)]?.span;
   if (span === undefined) return reading;
   const quickFix = { label: "Add a new component instead", at: span, replacement: `+${sliceOf(reading.text, span)}` };
   return {
