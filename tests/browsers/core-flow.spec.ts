@@ -106,7 +106,7 @@ test("a design can be drawn, saved, imported, simulated, laid out, and exported"
     await user.click(button(/^Text$/));
     await user.find(["[data-text-editor]:focus-within"]);
     await driver.press("Control+a");
-    await user.type("buyers 50/s -> shop api x3 -> ledger db");
+    await driver.type("buyers 50/s -> shop api x3 -> ledger db");
     await user.expectCount(connection(/^(Buyers to Shop API|Shop API to Ledger DB)/), 2);
     await user.expectCount(card(), 3);
     await driver.press("Control+z");

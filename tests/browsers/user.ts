@@ -87,7 +87,7 @@ export class User {
 
   /** Types into the field that has or is about to get the focus. */
   async type(text: string): Promise<void> {
-    const field = ":is(input, textarea, [data-text-editor]):focus-within";
+    const field = ":is(input, textarea):focus";
     await this.expectCount([field], 1);
     await this.driver.type(text);
     await expect
