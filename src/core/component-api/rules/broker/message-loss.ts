@@ -32,15 +32,18 @@ export const messageLossRule: FailureRule<BrokerRuleSettings> = {
         fix: nodeFix("Use at-least-once delivery", node, { deliveryGuarantee: "at-least-once" }),
       };
     }
-    const keptMs = minOf(consumers, ({ to }) => to.metrics.backlog?.losesAfterOutageMs ?? Number.POSITIVE_INFINITY);
-    if (keptMs < 3_600_000) {
-      const lost = perSecond * ((3_600_000 - keptMs) / 1000);
+    const retentionMs = minOf(
+      consumers,
+      ({ to }) => to.metrics.backlog?.losesAfterOutageMs ?? Number.POSITIVE_INFINITY,
+    );
+    if (retentionMs < 3_600_000) {
+      const lost = perSecond * ((3_600_000 - retentionMs) / 1000);
       return {
         title: `${name} can drop unread messages`,
-        budgetImpact: fails((3_600_000 - keptMs) / 60_000),
-        evidence: { keptMs, messagesPerSecond: perSecond, lostInAnHourWithoutConsumers: lost },
-        impact: `If consumers stop, the broker starts dropping messages after ${formatDurationMs(keptMs)}. A one-hour outage loses ${formatCount(Math.round(lost))} messages.`,
-        detection: `Oldest message age above ${formatDurationMs(keptMs / 2)}.`,
+        budgetImpact: fails((3_600_000 - retentionMs) / 60_000),
+        evidence: { keptMs: retentionMs, messagesPerSecond: perSecond, lostInAnHourWithoutConsumers: lost },
+        impact: `If consumers stop, the broker starts dropping messages after ${formatDurationMs(retentionMs)}. A one-hour outage loses ${formatCount(Math.round(lost))} messages.`,
+        detection: `Oldest message age above ${formatDurationMs(retentionMs / 2)}.`,
         response: "Extend retention immediately, then fix the consumers.",
         prevention: "Set retention and queue size to cover the longest repair, including a weekend.",
       };
