@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
@@ -9,7 +10,6 @@ import { allLogos } from "#src/io/logos/logo-of.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import { findFocus } from "./find-focus.ts";
 import { journeySequence } from "./journey-sequence.ts";

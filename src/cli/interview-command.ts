@@ -1,4 +1,5 @@
 import { existsSync, statSync } from "node:fs";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
@@ -18,7 +19,6 @@ import { loadSpec } from "#src/features/interview/model/questions/question-desig
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
 import { withFeatureJourneys } from "#src/features/interview/model/steps/features.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { listQuestions } from "./list-questions.ts";
 import { prepareDesign, readBytes, readDesign } from "./read-design.ts";

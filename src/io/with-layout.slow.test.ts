@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
@@ -16,7 +17,6 @@ import { findContainmentErrors } from "#tests/support/design/containment-errors.
 import { nestedDesigns } from "#tests/support/design/nested-designs.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { bySize, range } from "#tests/support/sample-size.ts";
-import { withLayout } from "./with-layout.ts";
 
 const { isContainer } = kindDirectory;
 

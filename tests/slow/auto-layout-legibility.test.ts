@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { findBestFitArea, withCardOverhang } from "#src/editor/canvas/fit-area.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { layoutShapes, shapedDesign } from "#tests/support/design/layout-shapes.ts";
 import { autoLayout } from "#tests/support/editor/auto-layout.ts";

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -9,7 +10,6 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";

@@ -1,12 +1,12 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { textEngine } from "#src/app/workers/text-engine.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 
 /** A text file opens between two panes, where the canvas is about square. */
 const areaBesidePanes = { viewport: { width: 700, height: 700 } };

@@ -18,6 +18,7 @@ import { withAnnotationsMoved } from "./layout-annotations.ts";
 import { growContainers } from "./place-new-nodes.ts";
 import { placementBetween, withPlacements } from "./placements.ts";
 import { absolutePosition, ancestorsOf } from "./queries.ts";
+import { edgeLayoutKeys } from "./views/view.ts";
 
 /**
  * Lays out the selection, or else the whole design. Returns null if nothing moves.
@@ -55,7 +56,7 @@ export const applyLayout: Command<Placement> = (design, placement) => {
 
 function unpinned<Line extends DesignEdge | Annotation>(line: Line): Line {
   const copy = { ...line };
-  for (const key of ["route", "sourceSide", "targetSide", "bend", "labelAt"]) Reflect.deleteProperty(copy, key);
+  for (const key of edgeLayoutKeys) Reflect.deleteProperty(copy, key);
   return sameJson(copy, line) ? line : copy;
 }
 

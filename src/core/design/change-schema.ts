@@ -11,6 +11,7 @@ import {
   nodeSchema,
   pricesSchema,
   scenarioSchema,
+  viewSchema,
 } from "./design-schema.ts";
 import { limits } from "./limits.ts";
 import { requirementsSchema } from "./requirements.ts";
@@ -46,5 +47,6 @@ export const changeSchema = recordOf({
   decisions: table(decisionSchema, limits.decisions),
   entities: table(entitySchema, limits.entities),
   endpoints: table(endpointSchema, limits.endpoints),
+  views: table(viewSchema, limits.views),
   images: table(imageSchema, limits.images),
 });

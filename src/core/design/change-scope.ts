@@ -52,6 +52,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
   decisions: { recordScope: "text", fields: {} },
   entities: { recordScope: "drawing", fields: {} },
   endpoints: { recordScope: "drawing", fields: {} },
+  views: { recordScope: "drawing", fields: {} },
   images: { recordScope: "drawing", fields: {} },
 };
 

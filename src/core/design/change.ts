@@ -54,7 +54,7 @@ export function diffDesigns(before: Design, after: Design): Change {
 export function applyChange(design: Design, change: Change): Design {
   if (isEmpty(change)) return design;
   return {
-    ...(design.$schema === undefined ? {} : { $schema: design.$schema }),
+    ...definedFields({ $schema: design.$schema, shown: design.shown }),
     ...(design.newIds === undefined ? {} : { newIds: withRetiredIds(design.newIds, change) }),
     name: change.name?.after ?? design.name,
     ...metadataField(applyToFields(design.about ?? {}, change.about)),

@@ -50,6 +50,7 @@ import { shapes } from "./style/style.ts";
 import { boxStyleFields, colorField, lineStyleFields } from "./style/style-schema.ts";
 import { storedTextSchema } from "./text/stored-text.ts";
 import { traitsSchema } from "./traits.ts";
+import { edgeLayoutKeys, nodeLayoutKeys, type View } from "./views/view.ts";
 
 export const currentVersion = 1;
 
@@ -284,6 +285,22 @@ export const endpointSchema = recordOf({
   summary: v.exactOptional(longText),
 }) satisfies v.GenericSchema<unknown, Endpoint>;
 
+const nodeIds = v.exactOptional(listOf(idSchema, limits.nodes));
+const nodeLayout = recordOf(v.pick(nodeSchema.pipe[1], ["id", "parent", ...nodeLayoutKeys]).entries);
+const edgeLayout = recordOf(v.pick(edgeSchema.pipe[1], ["id", ...edgeLayoutKeys]).entries);
+
+export const viewSchema = recordOf({
+  id: idSchema,
+  name: v.exactOptional(label),
+  members: nodeIds,
+  journey: v.exactOptional(idSchema),
+  group: v.exactOptional(idSchema),
+  excluded: nodeIds,
+  nodes: v.exactOptional(listOf(nodeLayout, limits.nodes)),
+  edges: v.exactOptional(listOf(edgeLayout, limits.edges)),
+  annotations: v.exactOptional(listOf(annotationSchema, limits.annotations)),
+}) satisfies v.GenericSchema<unknown, View>;
+
 const imageSide = integerIn({ least: 1, most: limits.imageSide });
 
 export const imageSchema = recordOf({
@@ -326,6 +343,7 @@ export const designFileSchema = recordOf({
   decisions: v.exactOptional(tableSchemas.decisions),
   entities: v.exactOptional(tableSchemas.entities),
   endpoints: v.exactOptional(tableSchemas.endpoints),
+  views: v.exactOptional(listOf(viewSchema, limits.views)),
   images: v.exactOptional(tableSchemas.images),
 });
 

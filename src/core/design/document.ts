@@ -9,6 +9,7 @@ import type { Route } from "./route.ts";
 import type { Color, LineStyle, Shape, Style } from "./style/style.ts";
 import type { StoredText } from "./text/stored-text.ts";
 import type { Traits } from "./traits.ts";
+import type { ShownView, View } from "./views/view.ts";
 
 /** Image formats that all browsers and image viewers support. */
 export const imageTypes = ["image/jpeg", "image/png"] as const;
@@ -335,6 +336,8 @@ export interface Design {
   readonly usesDefaultMachines?: true;
   /** The multiple of peak load that auto-sized counts and other rate-dependent defaults are for. It's never saved. */
   readonly sizingLoad?: number;
+  /** Set by `diagramOf`. It's never saved. */
+  readonly shown?: ShownView;
   readonly journeys: Table<Journey>;
   readonly nodes: Table<DesignNode>;
   readonly edges: Table<DesignEdge>;
@@ -343,6 +346,7 @@ export interface Design {
   readonly decisions: Table<Decision>;
   readonly entities: Table<Entity>;
   readonly endpoints: Table<Endpoint>;
+  readonly views: Table<View>;
   readonly images: Table<DesignImage>;
 }
 
@@ -355,6 +359,7 @@ export const tableNames = [
   "decisions",
   "entities",
   "endpoints",
+  "views",
   "images",
 ] as const;
 export type TableName = (typeof tableNames)[number];

@@ -1,4 +1,6 @@
+import { idsOf } from "#src/core/util/collections.ts";
 import type { Design } from "./document.ts";
+import { allAnnotations } from "./views/view.ts";
 
 /** IDs allow letters from any script, so that handwritten files can use any language. */
 const idPattern = /^[\p{L}\p{M}\p{N}_.:-]{1,64}$/u;
@@ -27,8 +29,11 @@ export function isOnCanvas(design: Design, id: string): boolean {
 
 /** New IDs are unique across tables to avoid confusing people who read the file. */
 function isTaken(design: Design, id: string): boolean {
-  const { journeys, scenarios, decisions, entities, endpoints } = design;
-  return isOnCanvas(design, id) || [journeys, scenarios, decisions, entities, endpoints].some((table) => table.has(id));
+  const { journeys, scenarios, decisions, entities, endpoints, views } = design;
+  return (
+    isOnCanvas(design, id) ||
+    [journeys, scenarios, decisions, entities, endpoints, views].some((table) => table.has(id))
+  );
 }
 
 /** Converts text to an ID slug, such as "Orders DB" to "orders-db". Returns "item" if no valid characters remain. */
@@ -48,9 +53,10 @@ export function toIdSlug(text: string): string {
 export function nextId(design: Design, prefix: string, reserved: ReadonlySet<string> = new Set()): string {
   const base = toIdSlug(prefix.replace(guestSuffixPattern, ""));
   const { ending = "", spent = [] } = design.newIds ?? {};
+  const notes = new Set(idsOf(allAnnotations(design.shown?.main ?? design)));
   for (let number = 1; ; number += 1) {
     const id = `${base}${number === 1 ? "" : `-${number}`}${ending}`;
-    if (!isTaken(design, id) && !reserved.has(id) && !spent.includes(id)) return id;
+    if (!isTaken(design, id) && !notes.has(id) && !reserved.has(id) && !spent.includes(id)) return id;
   }
 }
 

@@ -1,8 +1,9 @@
-import { sum } from "#src/core/util/collections.ts";
-import type { Annotation, Design, DesignImage, Table } from "./document.ts";
+import { excluding, sum } from "#src/core/util/collections.ts";
+import type { Design, DesignImage, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
 import { limits } from "./limits.ts";
+import { allAnnotations } from "./views/view.ts";
 
 function imageBytes({ data }: Pick<DesignImage, "data">): number {
   return (data.length / 4) * 3 - (data.endsWith("==") ? 2 : data.endsWith("=") ? 1 : 0);
@@ -60,15 +61,13 @@ export function mergeImages(
   return { ok: false, error: { code: "too-large", path: ["images"], message, expected: "fewer or smaller images" } };
 }
 
-export function removeUnusedImages(
-  images: Table<DesignImage>,
-  removed: Iterable<Annotation>,
-  remaining: Table<Annotation>,
-): Table<DesignImage> {
-  const usedIds = new Set([...remaining.values()].map(({ image }) => image));
-  const dropped = [...removed].flatMap(({ image }) => (image === undefined || usedIds.has(image) ? [] : [image]));
-  if (!dropped.some((id) => images.has(id))) return images;
-  return new Map([...images].filter(([id]) => !dropped.includes(id)));
+/** Removes the images whose last annotation, in any diagram, an edit removed. */
+export function removeUnusedImages(before: Design, after: Design): Design {
+  const usedIn = (design: Design) => allAnnotations(design).flatMap(({ image }) => image ?? []);
+  const dropped = excluding(usedIn(before), usedIn(after));
+  return dropped.length === 0
+    ? after
+    : { ...after, images: new Map([...after.images].filter(([id]) => !dropped.includes(id))) };
 }
 
 const noImages: Table<DesignImage> = new Map();

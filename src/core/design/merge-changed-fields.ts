@@ -1,4 +1,4 @@
-import { hasKeys, unique } from "#src/core/util/collections.ts";
+import { hasKeys, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isPlainRecord, ownField } from "./json-value.ts";
 import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
@@ -16,6 +16,9 @@ const mergeDepths: ReadonlyMap<string, number> = new Map([
   ["own", 1],
   ["failureAnswers", 2],
 ]);
+
+/** A view's lists are merged entry by entry. */
+const viewLists: readonly string[] = ["members", "excluded", "nodes", "edges", "annotations"];
 
 /** A position is relative to the item's parent, so these three fields are merged as a unit. */
 const positionFields: readonly string[] = ["parent", "pinnedTo", "position"];
@@ -53,6 +56,11 @@ function mergeFields(
       set(key, entries.length === 0 ? undefined : entries);
       continue;
     }
+    if (depth === null && viewLists.includes(key)) {
+      const merged = mergeFields(byId(current[key]), byId(before[key]), byId(after[key]), 0, onConflict);
+      set(key, nonEmpty(Object.values(merged)));
+      continue;
+    }
     const nestedDepth = depth ?? mergeDepths.get(key) ?? 0;
     if (nestedDepth > 0) {
       const inner = mergeFields(
@@ -75,6 +83,10 @@ function mergeFields(
     else onConflict();
   }
   return Object.fromEntries(result);
+}
+
+function byId(list: unknown): Fields {
+  return Object.fromEntries(Array.isArray(list) ? list.map((entry) => [`#${entry.id ?? entry}`, entry]) : []);
 }
 
 function nestedFields(fields: Fields, key: string): Fields {

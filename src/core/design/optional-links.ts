@@ -2,6 +2,7 @@ import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { detachArrowEnds } from "./annotations.ts";
 import type { Annotation, Design, Table } from "./document.ts";
 import { withoutBrokenCalls } from "./route.ts";
+import { pruneViews } from "./views/prune-views.ts";
 
 export type LinkedTable = "nodes" | "journeys" | "entities";
 
@@ -15,9 +16,9 @@ export const optionalLinks = {
   ],
 } as const;
 
-/** Clears the references from routes, entities, and endpoints to deleted records. Unchanged values keep their identity. */
+/** Clears the references from routes, entities, endpoints, and views to deleted records. Unchanged values keep their identity. */
 export function clearBrokenLinks(edited: Design): Design {
-  const design = withoutOrphanTables(withoutBrokenCalls(edited));
+  const design = withoutOrphanTables(withoutBrokenCalls(pruneViews(edited)));
   const entities = clearInTable(design, design.entities, optionalLinks.entities);
   const endpoints = clearInTable(design, design.endpoints, optionalLinks.endpoints);
   return entities === design.entities && endpoints === design.endpoints ? design : { ...design, entities, endpoints };

@@ -20,6 +20,7 @@ import { PlacementDraft } from "./layout/placement-draft.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport } from "./placement-cost.ts";
 import { ancestorsOf } from "./queries.ts";
+import { visiblePart } from "./views/view.ts";
 
 export interface PlacementArea {
   /** Center point for new nodes if the canvas is empty. Defaults to the origin. */
@@ -43,7 +44,7 @@ const maxIndividualPlacements = 12;
  * a container grows right or down and pushes them by the minimum distance.
  */
 export function placeNewNodes(design: Design, added: ReadonlySet<string>, options: PlaceNewOptions): Placement {
-  return placeAround(design, added, added, options);
+  return placeAround(visiblePart(design), added, added, options);
 }
 
 /** Grows the containers around nodes that have moved, and pushes aside the nodes that they would cover. */

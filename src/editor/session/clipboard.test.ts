@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -2,7 +2,9 @@ import { createStore } from "zustand/vanilla";
 import { applyChange } from "#src/core/design/change.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { isOnCanvas } from "#src/core/design/ids.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { type View, visiblePart } from "#src/core/design/views/view.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { sameMembers } from "#src/core/util/collections.ts";
 import { addListener } from "#src/core/util/listeners.ts";
@@ -12,7 +14,7 @@ import { createAnalysisController } from "./analysis-controller.ts";
 import { createSaver } from "./autosaver.ts";
 import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
-import { createEditController, historyState, pruneSelection, pruneWhatIfEffects } from "./edit-controller.ts";
+import { createEditController, historyState, pruneWhatIfEffects } from "./edit-controller.ts";
 import { collectStepImages, parseEditingState, serializeEditingState } from "./editing-state.ts";
 import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
@@ -21,6 +23,7 @@ import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController } from "./simulation-controller.ts";
+import { pruneSelection, viewState } from "./view-state.ts";
 
 const minLoad = 0.1;
 
@@ -30,9 +33,12 @@ export function createSession(options: SessionOptions): Session {
   const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
   let noticeCount = 0;
 
+  const initialDesign = withCurrentProducts(options.design);
   const store = createStore<SessionState>(() => ({
     designId: options.designId,
-    design: withCurrentProducts(options.design),
+    design: initialDesign,
+    diagram: initialDesign,
+    unsavedView: undefined,
     revision: options.revision,
     modelRevision: options.revision,
     ...historyState(restoredEditing.steps),
@@ -160,8 +166,20 @@ export function createSession(options: SessionOptions): Session {
   const { change, run, runOrNotify } = edits;
   trackLastChange(store, () => edits.steps().done.at(-1)?.mergeKey ?? null);
 
+  function openView(view?: View): void {
+    setState((state) => {
+      const { design, selectedNodes: nodes, selectedEdges: edges } = state;
+      const unsavedView = view && design.views.has(view.id) ? undefined : view;
+      return { unsavedView, ...viewState({ ...state, unsavedView }, design, { nodes, edges, viewId: view?.id }) };
+    });
+  }
+
   function select(nodes: Iterable<string>, edges: Iterable<string>): void {
-    const next = pruneSelection(getState().design, { nodes: new Set([...nodes].map(ownerId)), edges: new Set(edges) });
+    const wanted = { nodes: new Set([...nodes].map(ownerId)), edges: new Set(edges) };
+    const { design, diagram } = getState();
+    const ids = [...wanted.nodes, ...wanted.edges];
+    if (!ids.some((id) => isOnCanvas(visiblePart(diagram), id)) && ids.some((id) => isOnCanvas(design, id))) openView();
+    const next = pruneSelection(visiblePart(getState().diagram), wanted);
     const { selectedNodes, selectedEdges } = getState();
     setState({
       selectedNodes: sameMembers(selectedNodes, next.selectedNodes) ? selectedNodes : next.selectedNodes,
@@ -179,7 +197,7 @@ export function createSession(options: SessionOptions): Session {
   });
 
   const clipboard = createClipboard({
-    current: getState,
+    current: () => ({ ...getState(), design: getState().diagram }),
     kinds: options.kinds,
     runOrNotify,
     select,
@@ -196,10 +214,11 @@ export function createSession(options: SessionOptions): Session {
     ...clipboard,
     store,
     getDesign: () => getState().design,
+    getDiagram: () => getState().diagram,
+    openView,
     run,
     runOrNotify,
     applyDesign: edits.applyDesign,
-    guardEdits: edits.guardEdits,
     undo: edits.undo,
     redo() {
       edits.redo();

@@ -1,4 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
+import { storeEdit } from "#src/core/appearance/views/store-edit.ts";
 import { describeChangedGuesses } from "#src/core/assumptions/changed-guesses.ts";
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#src/core/design/change.ts";
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
@@ -11,6 +12,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
+import { viewState } from "./view-state.ts";
 
 export interface EditControllerOptions {
   readonly store: StoreApi<SessionState>;
@@ -29,7 +31,7 @@ export interface EditControllerOptions {
 }
 
 export interface EditController
-  extends Pick<Session, "run" | "runOrNotify" | "applyDesign" | "guardEdits" | "checkpointField">,
+  extends Pick<Session, "run" | "runOrNotify" | "applyDesign" | "checkpointField">,
     Pick<Session, "undo" | "redo" | "enterField" | "leaveField" | "enableCollaboration"> {
   /** Like `runOrNotify`, but never merges into the active field's undo step. Use it for asynchronous changes. */
   runAsSeparateStep<Args>(label: string, command: Command<Args>, args: Args): boolean;
@@ -49,7 +51,6 @@ export function createEditController(options: EditControllerOptions): EditContro
   const { getState, setState } = store;
   const history = createUndoHistory(options.steps);
   let collaborativeUndo: CollaborativeUndo | null = null;
-  let rejectionOf: ((change: Change) => string | null) | null = null;
   let fieldEditCount = 0;
   /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
   let fieldEdit: {
@@ -61,8 +62,8 @@ export function createEditController(options: EditControllerOptions): EditContro
   const undoAction = { label: "Undo", run: undo };
 
   function selection(): Selection {
-    const { selectedNodes, selectedEdges } = getState();
-    return { nodes: selectedNodes, edges: selectedEdges };
+    const { selectedNodes, selectedEdges, diagram } = getState();
+    return { nodes: selectedNodes, edges: selectedEdges, viewId: diagram.shown?.view.id };
   }
 
   function commitChange(
@@ -75,13 +76,12 @@ export function createEditController(options: EditControllerOptions): EditContro
     const scope = changesTraits(difference) ? "metrics" : changeScopeOf(difference);
     if (isUndo && fieldEdit !== null) fieldEdit.changedGuesses = [];
     setState(({ revision, whatIfEffects, notice }) => ({
-      design,
+      ...viewState(getState(), design, nextSelection),
       // That notice's button would now undo another edit.
       notice: notice?.action === undoAction && source === "user" ? null : notice,
       revision: revision + 1,
       whatIfEffects: pruneWhatIfEffects(design, whatIfEffects),
       ...historyState(history.steps()),
-      ...pruneSelection(design, nextSelection),
     }));
     if (scope === "text" && fieldEdit !== null) {
       fieldEdit.hasTextChanges = true;
@@ -126,13 +126,12 @@ export function createEditController(options: EditControllerOptions): EditContro
     mergeKey: MergeKey | null,
     isInferred = false,
   ): (Pick<Problem, "message"> & Partial<Problem>) | null {
-    const before = getState().design;
-    const outcome = command(before, args);
+    const { design: before, diagram } = getState();
+    const result = command(diagram, args);
+    const outcome = result.ok ? storeEdit(diagram, result.value) : result;
     if (!outcome.ok) return outcome.problem;
     const edit = diffDesigns(before, outcome.value);
     if (isEmpty(edit)) return null;
-    const rejection = rejectionOf?.(edit) ?? null;
-    if (rejection !== null) return { message: rejection };
     const atMs = clock.nowMs();
     const previousStep = history.findMergeableStep(mergeKey, atMs);
     const stepStart = previousStep && applyOwnChange(before, invertChange(previousStep.change));
@@ -200,7 +199,7 @@ export function createEditController(options: EditControllerOptions): EditContro
 
   function undo(): void {
     if (!getState().canUndo || !checkEditable()) return;
-    const step = history.undo(selection());
+    const step = history.undo({ ...selection(), viewId: history.steps().done.at(-1)?.selectionBefore?.viewId });
     if (step !== null) applyStep(step, invertChange, step.selectionBefore);
   }
 
@@ -236,18 +235,14 @@ export function createEditController(options: EditControllerOptions): EditContro
       const step = history.redo();
       if (step !== null) applyStep(step, (change) => change, step.selectionAfter);
     },
-    guardEdits(guard) {
-      rejectionOf = guard;
-      return () => {
-        rejectionOf = null;
-      };
-    },
     steps: history.steps,
     enableCollaboration(undoHandler, idSuffix) {
       collaborativeUndo = undoHandler;
       const { design } = getState();
       if (design.newIds?.ending !== idSuffix)
-        setState({ design: { ...design, newIds: { spent: [], ...design.newIds, ending: idSuffix } } });
+        setState(
+          viewState(getState(), { ...design, newIds: { spent: [], ...design.newIds, ending: idSuffix } }, selection()),
+        );
     },
     enterField(field) {
       if (fieldEdit?.field === field) return;
@@ -318,23 +313,4 @@ export function pruneWhatIfEffects(design: Design, effects: readonly ScenarioEff
     design.edges.has(target) ||
     (isDerivedId(target) && Number(design.nodes.get(ownerId(target))?.settings?.["replicasPerShard"]) > 0);
   return effects.every(hasTarget) ? effects : effects.filter(hasTarget);
-}
-
-/** Removes deleted items from a selection. Selected annotations are included in `selectedNodes`. */
-export function pruneSelection(
-  design: Design,
-  nextSelection: Selection,
-): Pick<SessionState, "selectedNodes" | "selectedEdges"> {
-  const hasNode = (id: string) => design.nodes.has(id) || design.annotations.has(id);
-  const hasEdge = (id: string) => design.edges.has(id);
-  return {
-    selectedNodes: filterSet(nextSelection.nodes, hasNode),
-    selectedEdges: filterSet(nextSelection.edges, hasEdge),
-  };
-}
-
-/** Filters a set, and returns the same instance if nothing is removed. */
-function filterSet(ids: ReadonlySet<string>, predicate: (id: string) => boolean): ReadonlySet<string> {
-  const filtered = [...ids].filter(predicate);
-  return filtered.length === ids.size ? ids : new Set(filtered);
 }

@@ -7,6 +7,7 @@ import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/la
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { LayoutView } from "./ports.ts";
@@ -14,7 +15,7 @@ import type { Session, SessionState } from "./session.ts";
 import type { SessionOptions } from "./session-options.ts";
 
 interface LayoutControllerOptions extends Pick<SessionOptions, "kinds" | "layout">, Pick<Session, "notify"> {
-  readonly current: () => Pick<SessionState, "design" | "selectedNodes">;
+  readonly current: () => Pick<SessionState, "design" | "diagram" | "selectedNodes">;
   readonly edits: Pick<EditController, "change" | "runAsSeparateStep">;
   /** Returns false and notifies the user if the design is read-only. */
   readonly checkEditable: () => boolean;
@@ -34,7 +35,8 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
   let lastDirection: FlowDirection | undefined;
 
   async function autoLayout(chosen = lastDirection): Promise<void> {
-    const { design, selectedNodes } = getState();
+    const { diagram, selectedNodes } = getState();
+    const design = visiblePart(diagram);
     if (!checkEditable() || design.nodes.size === 0) return;
     const direction = chosen ?? directionOf(headingsOf(design, itemBoxesOf(design, kinds.isContainer)));
     lastDirection = direction;
@@ -47,7 +49,7 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
       run.abort();
     };
     const cancelIfStale = (): void => {
-      if (getState().design !== design) cancel("Auto layout was canceled because the design changed. Run it again.");
+      if (getState().diagram !== diagram) cancel("Auto layout was canceled because the design changed. Run it again.");
     };
     const area = view?.measureFreeArea() ?? defaultLayoutTarget;
     const setProgress = view?.showProgress(signal, () => cancel("Auto layout was canceled."));
@@ -55,7 +57,7 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
       setProgress?.(fraction);
       cancelIfStale();
     };
-    const shown = withLiveTables(design, catalog);
+    const shown = withLiveTables(design, catalog, diagram);
     const laidOut: string[] = [];
     try {
       const placement = await computeAutoLayout(shown, selectedNodes, kinds.isContainer, (subgraph) => {

@@ -4,6 +4,7 @@ import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
@@ -108,6 +109,10 @@ export interface CollaborativeUndo {
 export interface SessionState extends BackgroundAnalysisStates {
   readonly designId: string;
   readonly design: Design;
+  /** The design as the open view shows it (see `diagramOf`), or else `design` itself. Read geometry and annotations here. */
+  readonly diagram: Design;
+  /** The last view that was opened without being saved. If the design has its ID, the saved view applies instead. */
+  readonly unsavedView: View | undefined;
   /** Increments on every change to saved data. */
   readonly revision: number;
   /**
@@ -177,8 +182,11 @@ export interface Session {
   readonly store: StoreApi<SessionState>;
   /** Returns the current design without subscribing to it. */
   getDesign(): Design;
+  getDiagram(): Design;
+  /** Opens a view, which doesn't have to be saved, or else the main diagram. */
+  openView(view?: View): void;
   /**
-   * Runs a command as one undo step. Returns null on success, or an error message for the caller to show. Edits within a
+   * Runs a command on the open diagram, as one undo step. Returns null, or an error message to show. Edits within a
    * second of each other that have the same label and `gesture` (such as the ID of a dragged slider) merge into one step.
    */
   run<Args>(label: string, command: Command<Args>, args: Args, gesture?: string | null): string | null;
@@ -200,11 +208,6 @@ export interface Session {
   checkpointField(): () => boolean;
   /** Passing null deletes the draft. */
   setDraft(key: string, draft: FieldDraft | null): void;
-  /**
-   * Rejects each command for which `rejectionOf` returns a message, until the returned function is called. Undo and
-   * remote changes still apply.
-   */
-  guardEdits(rejectionOf: (change: Change) => string | null): () => void;
   undo(): void;
   redo(): void;
   /** Applies a remote change. If the session mirrors a design stored elsewhere, `message` becomes its status. */
@@ -215,6 +218,7 @@ export interface Session {
   setFollowerEditable(message: string, canEdit: boolean): void;
   /** Calls the listener with each change and its source. Returns an unsubscribe function. */
   onChange(listener: ChangeListener): () => void;
+  /** Ignores the items outside the open view. If there are only such items, opens the main diagram. */
   select(nodes: Iterable<string>, edges: Iterable<string>): void;
   setTool(tool: Tool): void;
   setLoad(load: number): void;

@@ -1,6 +1,8 @@
 import type { Change } from "#src/core/design/change.ts";
 
 export interface Selection {
+  /** The open view. Undo and redo return to it, so that their effect is visible. */
+  readonly viewId?: string | undefined;
   readonly nodes: ReadonlySet<string>;
   readonly edges: ReadonlySet<string>;
 }

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
@@ -14,7 +15,6 @@ import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/for
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { titleFromFileName } from "../text-syntax/open-text.ts";
-import { withLayout } from "../with-layout.ts";
 import { addSchedules, addTraffic, typedRates } from "./add-traffic.ts";
 import { type AppliedLayer, applyLayer } from "./apply-layer.ts";
 import { applyMeasurements } from "./apply-measurements.ts";

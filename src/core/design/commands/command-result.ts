@@ -41,6 +41,7 @@ const recordLabels: Readonly<Record<TableName, string>> = {
   decisions: "decision",
   entities: "entity",
   endpoints: "endpoint",
+  views: "view",
   images: "image",
 };
 

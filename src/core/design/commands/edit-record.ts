@@ -9,6 +9,7 @@ import {
   journeySchema,
   nodeSchema,
   scenarioSchema,
+  viewSchema,
 } from "../design-schema.ts";
 import type { Design, DesignNode, RecordOf, Table, TableName } from "../document.ts";
 import { type Path, quote, type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
@@ -34,6 +35,7 @@ export const recordSchemas: { readonly [Name in EditableTable]: GenericSchema<un
   decisions: decisionSchema,
   entities: entitySchema,
   endpoints: endpointSchema,
+  views: viewSchema,
 };
 
 export type Identified<Name extends TableName> = RecordOf<Name> & { readonly id: string };

@@ -1,15 +1,14 @@
 import { nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { attachedItemId, detachArrowEnds } from "../annotations.ts";
-import type { Annotation, Command, Design, DesignEdge, DesignNode, Scenario, Settings, Table } from "../document.ts";
+import type { Command, Design, DesignEdge, Scenario, Settings, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { isOnCanvas, parseZoneId } from "../ids.ts";
 import { removeUnusedImages } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
-import { anchorChainOf, anchorIdOf, descendantsOf } from "../queries.ts";
+import { descendantsOf } from "../queries.ts";
 import { mapRecords, omit, rejectUnknownId, withField, without } from "./command-result.ts";
-import { reparentItem } from "./reparent-item.ts";
+import { retainItems } from "./reparent-item.ts";
 
 export interface RemoveItemsArgs {
   /** IDs of nodes, edges, and annotations. */
@@ -40,18 +39,13 @@ export const removeItems: Command<RemoveItemsArgs> = (design, { ids, children = 
     if (removed.has(edge.source) || removed.has(edge.target)) removed.add(edge.id);
   const removedJourneys = new Set<string>();
   for (const journey of design.journeys.values()) if (removed.has(journey.source)) removedJourneys.add(journey.id);
-  const annotations = without(design.annotations, removed);
-  const removedAnnotations = [...design.annotations.values()].filter(({ id }) => removed.has(id));
   const remaining: Design = {
-    ...design,
+    ...retainItems(design, (id) => !removed.has(id)),
     journeys: without(design.journeys, removedJourneys),
-    nodes: reparentOrphans(design, without(design.nodes, removed), removed),
     edges: removeEdgeReferences(without(design.edges, removed), removed, removedJourneys),
-    annotations: detachArrows(design, reparentOrphans(design, annotations, removed), removed),
     scenarios: withoutEffects(design.scenarios, removed, removedJourneys),
-    images: removeUnusedImages(design.images, removedAnnotations, annotations),
   };
-  return succeed(clearBrokenLinks(remaining));
+  return succeed(clearBrokenLinks(removeUnusedImages(design, remaining)));
 };
 
 /** Returns true if the node is removed only because its container is. */
@@ -61,25 +55,6 @@ function isRemovedWithContainer(
   removed: ReadonlySet<string>,
 ): boolean {
   return node !== undefined && removed.has(node) && !explicitIds.includes(node);
-}
-
-function detachArrows(design: Design, table: Table<Annotation>, removed: ReadonlySet<string>): Table<Annotation> {
-  const isAttached = ({ ends = [] }: Annotation) => ends.some((end) => removed.has(attachedItemId(end) ?? ""));
-  return mapRecords(table, (arrow) =>
-    isAttached(arrow) ? detachArrowEnds(design, arrow, (id) => !removed.has(id)) : arrow,
-  );
-}
-
-/** Moves items whose container was removed to the nearest remaining ancestor. */
-function reparentOrphans<Item extends DesignNode | Annotation>(
-  design: Design,
-  table: Table<Item>,
-  removed: ReadonlySet<string>,
-): Table<Item> {
-  return mapRecords(table, (item, id) => {
-    if (!removed.has(anchorIdOf(item) ?? "")) return item;
-    return reparentItem(design, item, anchorChainOf(design, id).find((anchor) => !removed.has(anchor)) ?? null);
-  });
 }
 
 /** Removes references to deleted nodes and journeys from edge settings. */

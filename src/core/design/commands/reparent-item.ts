@@ -1,7 +1,9 @@
-import type { Annotation, Design, DesignNode, Position } from "../document.ts";
+import { detachArrowEnds } from "../annotations.ts";
+import type { Annotation, Design, DesignNode, Position, Table } from "../document.ts";
 import { offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
-import { absolutePosition, childrenOf } from "../queries.ts";
+import { absolutePosition, anchorChainOf, anchorIdOf, childrenOf } from "../queries.ts";
+import { mapRecords, without } from "./command-result.ts";
 
 /**
  * Returns the item with a new parent (null for the top level) and the same absolute position. If that position is
@@ -22,6 +24,21 @@ export function reparentItem<Item extends DesignNode | Annotation>(
   if (at !== null && origin !== null) moved.position = offsetBetween(origin, at);
   if (parent !== null && design.nodes.get(parent)?.collapsed === true) moved.position = belowMembers(design, parent);
   return moved;
+}
+
+/**
+ * Removes the other nodes and annotations, but no connections. Items in a removed container move to the nearest remaining
+ * ancestor, and arrows detach.
+ */
+export function retainItems(design: Design, isRetained: (id: string) => boolean): Design {
+  const retain = <Item extends DesignNode | Annotation>(table: Table<Item>): Table<Item> =>
+    mapRecords(without(table, new Set([...table.keys()].filter((id) => !isRetained(id)))), (item, id) =>
+      isRetained(anchorIdOf(item) ?? id)
+        ? item
+        : reparentItem(design, item, anchorChainOf(design, id).find(isRetained) ?? null),
+    );
+  const annotations = mapRecords(design.annotations, (item) => detachArrowEnds(design, item, isRetained));
+  return { ...design, nodes: retain(design.nodes), annotations: retain(annotations) };
 }
 
 /** Returns a free position in a collapsed group. The group grows around it when it expands. */

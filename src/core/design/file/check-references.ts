@@ -72,6 +72,7 @@ export function checkReferences(
   const targets = new Set([...nodeIds, ...idsOf(edges)]);
   for (const scenario of scenarios) checkScenario(scenario, nodeIds, targets, errors);
   if (scope === "fragment") return;
+  checkViews(recordsOf(file, "views"), errors);
   const edgeFields = new Map(edges.map((edge) => [textField(edge, "id") ?? "", edge.fields]));
   for (const { path, fields } of journeys) {
     const route = safeParse(routeSchema, fields["route"] ?? []);
@@ -80,6 +81,17 @@ export function checkReferences(
   const tables = { nodes: nodeIds, journeys: journeyIds, entities: idsOf(entities) };
   for (const record of entities) checkLinks("entities", record, tables, errors);
   for (const record of endpoints) checkLinks("endpoints", record, tables, errors);
+}
+
+/** A view's references to missing records aren't errors, because `pruneViews` clears them. */
+function checkViews(views: readonly RawRecord[], errors: ValidationErrorList): void {
+  const anyId: IdLookup = { has: () => true, keys: () => [] };
+  checkUnique(views, "view", errors);
+  for (const { fields, path } of views) {
+    const annotations = recordsOf(fields, "annotations", path);
+    checkUnique(annotations, "annotation", errors);
+    for (const annotation of annotations) checkAnnotation(annotation, anyId, anyId, errors);
+  }
 }
 
 /** Checks that the records that an entity or endpoint refers to exist. */
@@ -92,10 +104,12 @@ export function checkLinks(
   for (const { key, target, noun } of optionalLinks[table]) checkReference(record, key, ids[target], noun, errors);
 }
 
-function recordsOf(file: Readonly<Record<string, unknown>>, table: string): RawRecord[] {
+function recordsOf(file: Readonly<Record<string, unknown>>, table: string, path: Path = []): RawRecord[] {
   const rows: unknown = ownField(file, table);
   if (!Array.isArray(rows)) return [];
-  return rows.flatMap((fields: unknown, index) => (isPlainRecord(fields) ? [{ path: [table, index], fields }] : []));
+  return rows.flatMap((fields: unknown, index) =>
+    isPlainRecord(fields) ? [{ path: [...path, table, index], fields }] : [],
+  );
 }
 
 function textField(record: RawRecord, key: string): string | null {

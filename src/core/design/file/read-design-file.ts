@@ -13,6 +13,7 @@ import { pricesField } from "../prices.ts";
 import { forEachTable } from "../queries.ts";
 import { settleShapes } from "../style/shapes.ts";
 import { textField } from "../text/stored-text.ts";
+import { pruneViews } from "../views/prune-views.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape } from "./check-shape.ts";
 import { normalizeDesign } from "./normalize-design.ts";
@@ -88,7 +89,21 @@ function readValue(
   const file = checkShape(designFileSchema, value, [], errors);
   checkReferences(value, kinds, errors);
   if (errors.all.length > 0) return fail(errors.all);
-  return succeed({ design: settleShapes(toDesign(required(file, "the validated file"))), notes: warnings });
+  const design = settleShapes(toDesign(required(file, "the validated file")));
+  return succeed({ design: pruneViews(design), notes: [...warnings, ...findUnknownMembers(design)] });
+}
+
+/** These are only warnings, so that deleting a component from a file doesn't require editing every view. */
+function findUnknownMembers({ views, nodes, journeys }: Design): readonly InputWarning[] {
+  return [...views.values()].flatMap(({ members = [], journey, group }, index) => {
+    const unknown = [
+      ...[...members, group].filter((id) => id && !nodes.has(id)),
+      ...(journey && !journeys.has(journey) ? [journey] : []),
+    ];
+    return unknown.length === 0
+      ? []
+      : { path: ["views", index], message: `Ignored unknown IDs in a view: ${unknown.join(", ")}.` };
+  });
 }
 
 /** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */

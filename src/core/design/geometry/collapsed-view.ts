@@ -1,5 +1,6 @@
 import { appendTo, getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
+import { visiblePart } from "../views/view.ts";
 
 /** Size of a collapsed group's card, in canvas units. It's as wide as a component's card. */
 export const collapsedSize = { width: 194, height: 124 } as const;
@@ -24,9 +25,9 @@ const nothingCollapsed: Omit<CollapsedView, "design"> = {
 
 const views = new WeakMap<Design, CollapsedView>();
 
-/** Decides what every diagram shows. Without collapsed groups, the view's design is the same object. */
+/** Decides what every diagram shows. If nothing is hidden, the result's design is the same object. */
 export function collapsedViewOf(design: Design): CollapsedView {
-  return getOrCreate(views, design, () => buildView(design));
+  return getOrCreate(views, design, () => buildView(visiblePart(design)));
 }
 
 function buildView(design: Design): CollapsedView {

@@ -1,5 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
@@ -14,7 +15,6 @@ import { routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice, previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { revealItems } from "../reveal-items.ts";
 
@@ -81,7 +81,6 @@ function followUntilExit(tools: CanvasTools): void {
   // A listener that edits the store makes the later listeners run twice with the same previous state.
   let seen = session.store.getState();
   const stops = [
-    session.guardEdits((change) => rejectionOf(session, change)),
     session.store.subscribe(() => {
       const before = seen;
       seen = session.store.getState();

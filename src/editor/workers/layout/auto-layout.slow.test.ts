@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { columnGap, nodeSize } from "#src/core/design/node-sizes.ts";
 import { withPlacements } from "#src/core/design/placements.ts";
 import { templates } from "#src/io/templates/templates.ts";
-import { withLayout } from "#src/io/with-layout.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { nestedDesigns } from "#tests/support/design/nested-designs.ts";
 import { autoLayout } from "#tests/support/editor/auto-layout.ts";

@@ -11,6 +11,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
+import { pruneViews } from "#src/core/design/views/prune-views.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
 import { mergeWording } from "#src/io/live-text/merge-wording.ts";
@@ -34,7 +35,7 @@ interface Named {
 export function mergeChange(design: Design, change: Change, isUndo: boolean, kinds: KindDirectory): MergeResult {
   const conflicts = new Set<string>();
   const mergeable = isUndo ? withoutConflicts(design, change, conflicts) : mergeWording(design, change);
-  const next = withoutBrokenCalls(applyChange(design, mergeable));
+  const next = withoutBrokenCalls(pruneViews(applyChange(design, mergeable)));
   const prefix = isUndo ? "Couldn't undo or redo the change" : "Your change was reverted";
   const error = (isUndo ? null : findIdConflict(design, change)) ?? validateMergedDesign(design, next, kinds);
   if (error !== null) return { design, says: `${prefix}: ${error}` };

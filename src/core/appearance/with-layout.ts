@@ -1,5 +1,4 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
@@ -9,6 +8,7 @@ import { type GridOptions, gridLayout, type Placement } from "#src/core/design/l
 import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { maxOf } from "#src/core/util/collections.ts";
+import { strokeStyleOf } from "./edge-appearance.ts";
 
 const { isContainer } = kindDirectory;
 const noteGap = 24;

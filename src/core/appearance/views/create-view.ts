@@ -1,0 +1,73 @@
+import type { Design, Scenario } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
+import type { View } from "#src/core/design/views/view.ts";
+import { lookUpAll, unique } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
+import { diagramOf, withDiagramLayout } from "./view-diagram.ts";
+import { shownNodeIds, withNeighbors } from "./view-members.ts";
+
+/** A view's name and members, before it has an ID and a layout. */
+export type ViewSubject = Omit<View, "id"> & { readonly name: string };
+
+/** Returns an unsaved view with an unused ID and name, laid out to fit `target`. */
+export function createView(design: Design, subject: ViewSubject, target?: Size): View {
+  const base = subject.name.slice(0, limits.labelLength - 4);
+  const names = Array.from(design.views.values(), (view) => view.name);
+  let name = base;
+  for (let number = 2; names.includes(name); number += 1) name = `${base} ${number}`;
+  const view = { ...subject, id: nextId(design, `view ${name}`), name };
+  return withDiagramLayout(design, view, diagramOf(design, view, target));
+}
+
+export function selectionSubject(design: Design, members: readonly string[]): ViewSubject {
+  const names = nodeNames(design, members);
+  const name = names.length > 2 ? `${names[0]} and ${formatCount(names.length - 1)} more` : names.join(" and ");
+  return { name: name || "View", members };
+}
+
+export function neighborsSubject(design: Design, ids: readonly string[]): ViewSubject {
+  return { ...selectionSubject(design, ids), members: withNeighbors(design, ids) };
+}
+
+export function journeySubject(design: Design, journey: string): ViewSubject {
+  return { name: journeyName(design, journey), journey };
+}
+
+/** The collapsed groups inside it stay collapsed, so that users drill down one level at a time. */
+export function groupSubject(design: Design, group: string): ViewSubject {
+  const inner = lookUpAll(design.nodes, descendantsOf(design, group));
+  return {
+    name: nodeName(design, group),
+    group,
+    nodes: inner.flatMap(({ id, collapsed }) => (collapsed ? { id, collapsed } : [])),
+  };
+}
+
+/**
+ * Has what a saved question changes, with its neighbors and all its callers. A question about all traffic, or about a
+ * zone that isn't drawn, has every component.
+ */
+export function questionSubject(design: Design, scenario: Scenario): ViewSubject {
+  const { question, effects = [] } = scenario;
+  const changes: readonly { target?: string; journey?: string }[] = question?.type === "swap" ? [question] : effects;
+  const all = [...design.nodes.keys()];
+  const members = changes.flatMap(({ target = "", journey }) => {
+    if (journey)
+      return [...shownNodeIds(design, { id: "", journey })].filter((id) => descendantsOf(design, id).length === 0);
+    const id = design.edges.get(target)?.target ?? target;
+    const callers = reachableFrom([id, ...descendantsOf(design, id)], (callee) =>
+      edgesTo(design, callee).map(({ source }) => source),
+    );
+    return design.nodes.has(id) ? [...callers, ...withNeighbors(design, [id])] : all;
+  });
+  return {
+    name: `Scope: ${savedQuestionTitle(design, scenario)}`,
+    members: members.length > 0 ? unique(members) : all,
+  };
+}
