@@ -16,7 +16,6 @@ import { idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { displayedDesign, onDisplayChange, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { expandedNodeSlice, topologyIn } from "#src/editor/shared/shard-view.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -208,7 +207,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const ids = new Set([...idsOf(drags), ...frameContents]);
     if (!sameMembers(ids, dragged)) {
       dragged = ids;
-      moving = withDescendants(session.getDesign(), ids);
+      moving = withDescendants(session.getDiagram(), ids);
     }
     pendingMoves = offsetMoves(drags, initialOffset);
     if (frame === 0) frame = requestAnimationFrame(flushMoves);
@@ -249,7 +248,7 @@ export function createCanvasStore(session: Session): CanvasStore {
 
   /** Returns the drop targets at a point: the container and, for an unconnected node, the edge to insert it into. */
   function findDropTargets(center: Position, boxes: CanvasState["boxes"], routes: Routes) {
-    const design = session.getDesign();
+    const design = session.getDiagram();
     const [only, ...others] = dragged;
     const canInsert = only === undefined || (!isCopying && others.length === 0 && canInsertIntoEdge(design, only));
     const canEnterCard = only === undefined || (!isCopying && stored.get(only)?.type === "component");
@@ -298,11 +297,10 @@ export function createCanvasStore(session: Session): CanvasStore {
       session.select(selectedNodes, applySelectionChanges(selectedEdges, all));
     },
     startDrag(nodes, offset, isAlone) {
-      isCanceled = hasFocusView(session);
-      if (isCanceled) return session.notify("info", fixedLayoutMessage);
+      isCanceled = false;
       const ids = idsOf(nodes);
-      frameContents = isAlone ? [] : findDraggedFrameContents(session.getDesign(), getState().boxes, ids);
-      frameDescendants = withDescendants(session.getDesign(), frameContents);
+      frameContents = isAlone ? [] : findDraggedFrameContents(session.getDiagram(), getState().boxes, ids);
+      frameDescendants = withDescendants(session.getDiagram(), frameContents);
       initialOffset = offset;
       moveDragged(nodes.map(({ id, position }) => ({ type: "position", id, position, dragging: true })));
     },
@@ -327,7 +325,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     },
     endDrag(point, primary, asCopy) {
       if (frame !== 0) flushMoves();
-      const design = session.getDesign();
+      const design = session.getDiagram();
       const { nodes, boxes, expansion, dropTarget: parent } = getState();
       const positions = new Map<string, Position>();
       for (const node of nodes) {

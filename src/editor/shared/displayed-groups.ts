@@ -3,20 +3,23 @@ import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/c
 import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { focusSlice } from "./active-focus.ts";
 
 /** Applies the groups that the viewer of a read-only design has collapsed or expanded, which can't be saved. */
 export const unsavedGroupsSlice = defineSlice<((design: Design) => Design) | null>(() => null);
 
 export function displayedDesign(session: Session): Design {
-  const design = session.getDesign();
-  const ui = uiStore(session);
-  return ui.get(focusSlice)?.design ?? ui.get(unsavedGroupsSlice)?.(design) ?? design;
+  const design = session.getDiagram();
+  return uiStore(session).get(unsavedGroupsSlice)?.(design) ?? design;
 }
 
 /** Calls the listener if `displayedDesign` changes without an edit. Returns a function that unsubscribes. */
 export function onDisplayChange(session: Session, listener: () => void): () => void {
-  const stops = [unsavedGroupsSlice, focusSlice].map((slice) => uiStore(session).subscribe<unknown>(slice, listener));
+  const stops = [
+    uiStore(session).subscribe(unsavedGroupsSlice, listener),
+    session.store.subscribe((state, before) => {
+      if (state.diagram !== before.diagram && state.design === before.design) listener();
+    }),
+  ];
   return () => callAll(stops);
 }
 

@@ -35,6 +35,11 @@ export function useDesign(): Design {
   return useSession((state) => state.design);
 }
 
+/** Returns the design with the geometry and annotations of the open view. */
+export function useDiagram(): Design {
+  return useSession((state) => state.diagram);
+}
+
 export function useReport(): AnalysisReport | null {
   return useSession((state) => state.report);
 }

@@ -7,7 +7,6 @@ import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { lanesOf } from "#src/core/design/geometry/pinned-route.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { connectionName } from "#src/core/design/names.ts";
-import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { gridStep } from "../alignment.ts";
@@ -26,8 +25,7 @@ interface SegmentHandlesProps {
 export function SegmentHandles({ line: edge, route: { points }, labelBoxes }: SegmentHandlesProps) {
   const tools = useCanvasTools();
   const source = useCanvas((state) => state.boxes.get(edge.source));
-  const isFocusView = useHasFocusView();
-  if (source === undefined || isFocusView) return null;
+  if (source === undefined) return null;
   const pinned = lanesOf(edge.route ?? [], source);
   const segments = middleSegments(points, pinned);
   const sourceCenter = centerOf(source);

@@ -1,6 +1,5 @@
 import { useLayoutEffect } from "react";
 import { callAll } from "#src/core/util/listeners.ts";
-import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { consumeEvent, hasShortcutModifier, isDialogOpen, isFormField } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
@@ -94,8 +93,6 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
     canvas.setState({ connection: null });
     return true;
   }
-  // The "Exit focus" action takes the key and leaves the selection.
-  if (hasFocusView(session)) return false;
   const { selectedNodes, selectedEdges, tool } = session.store.getState();
   if (selectedNodes.size + selectedEdges.size === 0 && tool === "select") return false;
   session.select([], []);

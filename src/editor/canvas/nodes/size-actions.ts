@@ -6,7 +6,6 @@ import { resizeItem } from "#src/core/editing/drawing/resize-item.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -20,7 +19,6 @@ export function resizeBlocker(session: Session): string | null {
   const { design, selectedNodes, saveState } = session.store.getState();
   const item = canvasItem(design, selectedId(session));
   if (saveState.state === "read-only") return saveState.message;
-  if (hasFocusView(session)) return fixedLayoutMessage;
   if (item === undefined || selectedNodes.size > 1) return "Select one item first.";
   if (item.locked === true) return "Unlock it first.";
   // The canvas then shows other positions than the design has.

@@ -3,7 +3,6 @@ import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/edito
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { exitFocus } from "../active-focus.ts";
 import { changePaneLayout, sideBySideQuery } from "../pane-layout.ts";
 import { selectJourney } from "./journey-actions.ts";
 
@@ -29,7 +28,6 @@ export function showDiagram(session: Session): void {
 export function showSequence(session: Session, journeyId: string): void {
   // In a narrow window, the analysis pane would cover the sequence.
   if (!matchMedia(sideBySideQuery).matches) changePaneLayout({ isRightFolded: true });
-  exitFocus(session);
   session.setTool("select");
   selectJourney(session, journeyId);
   uiStore(session).set(isSequenceOpenSlice, true);

@@ -5,7 +5,6 @@ import { useCanvas, useCanvasTools } from "#src/editor/canvas/canvas-context.ts"
 import { createLaserTool } from "#src/editor/canvas/ink/laser-tool.ts";
 import { CanvasPortal } from "#src/editor/canvas/portals.tsx";
 import { useOnZoom } from "#src/editor/canvas/react-flow-viewport.ts";
-import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { Presence, RemoteParticipant } from "#src/features/collaboration/state/presence.ts";
 import { participantName, participantStyle } from "./participant-display.ts";
@@ -18,13 +17,11 @@ interface PresenceLayerProps {
 }
 
 /**
- * Renders other participants' pointers, selections, and laser pointers. Inactive if there are no other participants,
- * and during a focus, which has its own coordinates.
+ * Renders other participants' pointers, selections, and laser pointers. Inactive if there are no other participants.
  */
 export function PresenceLayer(props: PresenceLayerProps) {
-  const isFocusView = useHasFocusView();
   const hasOthers = useStore(props.presence.store, ({ others }) => others.length > 0);
-  return hasOthers && !isFocusView ? <RemoteParticipants {...props} /> : null;
+  return hasOthers ? <RemoteParticipants {...props} /> : null;
 }
 
 function RemoteParticipants({ presence, frame }: PresenceLayerProps) {
