@@ -7,7 +7,6 @@ import { errorMessageOf } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
-import { exitFocus } from "#src/editor/shared/active-focus.ts";
 import { typedNodesSlice } from "#src/editor/shared/refit-diagram.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -162,8 +161,6 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       ? (await engine.showText(edited)).text
       : (edited.text?.lines ?? []).join("\n");
     if (editor.composing || shown !== design) return;
-    // Focus would hide new components, and reject their positions.
-    exitFocus(session);
     isApplying = true;
     const rejection = session.applyDesign("Edit text", edited, `text ${current.id}`);
     isApplying = false;
