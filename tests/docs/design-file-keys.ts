@@ -60,7 +60,11 @@ export function listKeys({ items, properties = {}, required = [] }: JsonSchema, 
     // A description can end with its default, which belongs in a separate column.
     const [description = "", describedDefault] = String(schema["description"] ?? "").split(/ Default: (.*)\.$/);
     const defaultValue = required.includes(key) ? "required" : (schema["default"] ?? describedDefault);
-    return [{ path, type, defaultValue, description }, ...(isUniform ? [] : listKeys(schema, path))];
+    // The records in a view repeat the keys of the design's own.
+    return [
+      { path, type, defaultValue, description },
+      ...(isUniform || parent === "views[]" ? [] : listKeys(schema, path)),
+    ];
   });
 }
 

@@ -33,6 +33,7 @@ const pagesByTask: Readonly<Record<string, readonly string[]>> = {
   Design: [
     "getting-started",
     "drawing",
+    "views",
     "text-pane",
     "text-syntax",
     "importing",

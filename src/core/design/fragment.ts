@@ -32,6 +32,7 @@ import { limits } from "./limits.ts";
 import { anchorIdOf, descendantsOf } from "./queries.ts";
 import { type Route, routeSchema } from "./route.ts";
 import { idSchema, listOf, nonNegative, recordOf } from "./schema-builders.ts";
+import { visiblePart } from "./views/view.ts";
 
 /** A subset of a design on the clipboard. Its outermost items have absolute positions and no parent. */
 export interface Fragment {
@@ -158,7 +159,7 @@ export function expandSelection(design: Design, ids: Iterable<string>): Readonly
     if (design.annotations.has(id)) selected.add(id);
     if (!design.nodes.has(id)) continue;
     selected.add(id);
-    for (const descendant of descendantsOf(design, id)) selected.add(descendant);
+    for (const descendant of descendantsOf(visiblePart(design), id)) selected.add(descendant);
   }
   for (const item of design.annotations.values()) {
     const anchorId = anchorIdOf(item);

@@ -70,9 +70,9 @@ export function removeUnusedImages(before: Design, after: Design): Design {
     : { ...after, images: new Map([...after.images].filter(([id]) => !dropped.includes(id))) };
 }
 
-const noImages: Table<DesignImage> = new Map();
+const none: Table<never> = new Map<string, never>();
 
-/** Strips images from a design, because they're large and the analysis doesn't need them. */
+/** Strips images and views from a design, because they're large and the analysis doesn't need them. */
 export function withoutImages(design: Design): Design {
-  return design.images.size === 0 ? design : { ...design, images: noImages };
+  return design.images.size + design.views.size === 0 ? design : { ...design, images: none, views: none };
 }

@@ -152,6 +152,14 @@ export function createEditController(options: EditControllerOptions): EditContro
     const changedGuesses = describeChangedGuesses(origin, edited, inferred);
     if (fieldEdit === null) reportGuesses(changedGuesses);
     else if (changedGuesses.length > 0 || origin !== before) fieldEdit.changedGuesses = changedGuesses;
+    const isDeletion = design.nodes.size + design.edges.size < before.nodes.size + before.edges.size;
+    // In a view, users could think that Cut, the eraser, or Ungroup changes only that view.
+    if (diagram.shown && isDeletion && !isInferred)
+      notify(
+        "info",
+        ["Deleted from the design and all its views.", ...changedGuesses.slice(0, 1)].join(" "),
+        undoAction,
+      );
     return null;
   }
 

@@ -79,8 +79,8 @@ export function collectStepImages({ done, undone }: UndoStacks): ImageDataByRef 
   return imageDataByRef(records.flatMap(({ before, after }) => [before ?? [], after ?? []].flat()));
 }
 
-function serializeSelection(selection: Selection | undefined): readonly (readonly string[])[] {
-  return selection === undefined ? [] : [[...selection.nodes], [...selection.edges]];
+function serializeSelection(selection: Selection | undefined): readonly unknown[] {
+  return selection === undefined ? [] : [[...selection.nodes], [...selection.edges], selection.viewId].filter(Boolean);
 }
 
 /** Parses serialized editing state. Returns an empty state if the text is invalid or has another version. */
@@ -115,8 +115,12 @@ function parseStep(value: unknown): UndoStep {
 }
 
 function parseSelection(value: unknown): Selection {
-  const [nodes = [], edges = []] = expectArray(value);
-  return { nodes: new Set(expectArray(nodes).map(expectString)), edges: new Set(expectArray(edges).map(expectString)) };
+  const [nodes = [], edges = [], viewId] = expectArray(value);
+  return {
+    nodes: new Set(expectArray(nodes).map(expectString)),
+    edges: new Set(expectArray(edges).map(expectString)),
+    ...(typeof viewId === "string" && { viewId }),
+  };
 }
 
 function parseDraft(value: unknown): readonly [string, FieldDraft] {

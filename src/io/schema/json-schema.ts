@@ -31,7 +31,8 @@ export function jsonSchema(): JsonSchema {
     if (items !== undefined) return { ...shape, items: annotate(items, path) };
     if (properties === undefined) return shape;
     const inner = Object.entries(properties).map(([key, property]) => {
-      const keyPath = path === "" ? key : `${path}.${key}`;
+      // The records in a view have the same keys as the design's own.
+      const keyPath = path === "" ? key : `${path.replace("views.", "")}.${key}`;
       return [key, { description: keyDescriptions[keyPath], ...annotate(property, keyPath) }] as const;
     });
     // Edge and journey IDs are optional, because the parser generates missing ones from their index.

@@ -324,6 +324,19 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "endpoints.servedBy": "ID of the component that serves the endpoint. Default: unassigned.",
   "endpoints.summary": "Notes, such as the request, response, pagination, and authentication.",
 
+  views: "More diagrams of the same design, in tab order. They affect no metric.",
+  "views.id": "Unique ID of the view.",
+  "views.name": "Name on the view's tab. Default: its ID.",
+  "views.members":
+    "IDs of the components to show. A group stands for everything in it. Unknown IDs are ignored with a warning.",
+  "views.journey": "ID of a journey. The view also shows the components on its route.",
+  "views.group": "ID of a group. The view also shows its contents and their neighbors.",
+  "views.excluded": "IDs of the components to hide, even if a group or the journey has them.",
+  "views.nodes":
+    "The view's own layout: each node's id, parent, position, size, and collapsed. A component gets an automatic position if it has no entry, or if the entry has another parent.",
+  "views.edges": "The view's own routing: each connection's id, route, sourceSide, targetSide, bend, and labelAt.",
+  "views.annotations": "The view's own annotations, with the same keys as the design's.",
+
   images: "Embedded image files that image annotations display.",
   "images.id": "Unique ID that annotations use to refer to the image. Several annotations can share one image.",
   "images.type": "MIME type of the image.",

@@ -14,7 +14,7 @@ import { changeComponentType } from "#src/core/inference/change-component-type.t
 import type { Random } from "#src/core/util/random.ts";
 import type { TextView } from "#src/io/live-text/text-view.ts";
 
-const pickWith =
+export const pickWith =
   (random: Random) =>
   <Item>(items: Iterable<Item>): Item => {
     const all = [...items];

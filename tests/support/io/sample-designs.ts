@@ -46,6 +46,7 @@ export function hostileDesign(name: string): Design {
     endpoints: new Map([
       ["ep", { id: "ep", method: "GET", path: name, journey: "j", entity: "en", servedBy: "api", summary: name }],
     ]),
+    views: new Map(),
     images: new Map(),
   };
 }

@@ -8,6 +8,7 @@ import { ValidationErrorList } from "../file/validation-error.ts";
 import { type Prices, pricesField } from "../prices.ts";
 import { requirementsSchema } from "../requirements.ts";
 import { label } from "../schema-builders.ts";
+import { pruneViews } from "../views/prune-views.ts";
 import { applyIfValid, checkRecord, omit } from "./command-result.ts";
 
 export const renameDesign: Command<{ readonly name: string }> = (design, { name }) => {
@@ -48,4 +49,8 @@ export const restoreVersion: Command<{ readonly earlier: Design }> = ({ name }, 
 export const applyPlannedDesign: Command<{ readonly base: Design; readonly planned: Design }> = (
   design,
   { base, planned },
-) => succeed(applyChange(design, diffDesigns(base, { ...planned, images: base.images })));
+) => {
+  const change = diffDesigns(base, { ...planned, images: base.images, views: base.views });
+  // The plan has the main diagram's positions.
+  return succeed(pruneViews(applyChange(design.shown?.main ?? design, change)));
+};
