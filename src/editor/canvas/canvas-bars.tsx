@@ -1,30 +1,37 @@
 import { X } from "lucide-react";
-import type { JSX } from "react";
+import { type JSX, Suspense } from "react";
 import { capitalize } from "#src/core/util/format.ts";
-import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { type BlastRadius, blastRadiusSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { closeQuestion } from "#src/editor/ui-store/open-question.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import styles from "./canvas-bars.module.css";
-import { FocusBar } from "./focus-mode/focus-bar.tsx";
+import { useCanvasTools } from "./canvas-context.ts";
 import { JourneyBar } from "./journey/journey-bar.tsx";
+import { useViewActions } from "./views/use-view-actions.ts";
 
-/** The bars above the diagram that name its focus, its highlighted journey, and its what-if marks. */
+const ViewTabs = lazyComponent<object>(async () => (await import("./views/view-tabs.tsx")).ViewTabs, FailedOverlay);
+
+/** The bars above the diagram that name its views, its highlighted journey, and its what-if marks. */
 export function CanvasBars(): JSX.Element | null {
-  const [focus, highlight] = [useUi(focusSlice), useUi(journeyHighlightSlice)];
+  useViewActions(useCanvasTools());
+  const hasViews = useSession(({ diagram }) => diagram.views.size > 0);
+  const highlight = useUi(journeyHighlightSlice);
   const isPresenting = useUi(presentationSlice, (presentation) => presentation !== null);
   const [isSequenceOpen, selectedId] = [useUi(isSequenceOpenSlice), useUi(selectedJourneySlice)];
   const journeyId = isSequenceOpen ? selectedId : (highlight?.journeyId ?? null);
   const marks = useUi(blastRadiusSlice);
-  if (isPresenting || (focus ?? journeyId ?? marks) === null) return null;
+  if (isPresenting || !(hasViews || journeyId || marks)) return null;
   return (
     <div className={styles["strip"]} data-over-drawing="">
+      <Suspense fallback={<div className={styles["tabsSpace"]} />}>
+        {hasViews && !isSequenceOpen && <ViewTabs />}
+      </Suspense>
       {journeyId !== null && <JourneyBar journeyId={journeyId} path={highlight?.path ?? null} />}
-      {focus && <FocusBar {...focus} />}
       {marks && <MarkLegend {...marks} />}
     </div>
   );

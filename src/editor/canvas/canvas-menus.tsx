@@ -3,13 +3,14 @@ import { requireEditable } from "#src/editor/session/actions.ts";
 import { selectedItems } from "#src/editor/session/style-actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
-import { MenuAtPoint } from "#src/editor/widgets/menu.tsx";
+import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useCanvas, useCanvasTools } from "./canvas-context.ts";
 import { focusItem } from "./focus.ts";
 import { KindPicker } from "./insert/kind-picker.tsx";
 import { NextNodePicker } from "./insert/next-node-picker.tsx";
 import { TargetPicker } from "./insert/target-picker.tsx";
 import { styleMenus } from "./selection-bar/style-controls.tsx";
+import { focusViewTab, newViewEntries } from "./views/use-view-actions.ts";
 
 const nodeActions = [
   "-",
@@ -29,6 +30,7 @@ const nodeActions = [
   "duplicate",
   "-",
   "focus-selection",
+  "add-neighbors",
   "fit-selection",
   "expand-shards",
   "collapse-similar",
@@ -44,6 +46,8 @@ const nodeActions = [
   "suppose-nothing",
   "drill",
   "-",
+  "remove-from-view",
+  "delete-from-design",
   "delete",
 ];
 const edgeActions = [
@@ -63,12 +67,14 @@ const edgeActions = [
   "break-recover",
   "suppose-nothing",
   "-",
+  "delete-from-design",
   "delete",
 ];
 const canvasActions = [
   "paste",
   "select-all",
   "-",
+  "add-to-view",
   "exit-focus",
   "fit",
   "zoom-natural",
@@ -86,6 +92,8 @@ const canvasActions = [
   "number-steps",
   "add-step-legend",
 ];
+const viewActions = ["rename-view", "add-to-view", "move-view-left", "move-view-right", "delete-view"];
+const actionsByTarget = { node: nodeActions, edge: edgeActions, canvas: canvasActions, view: viewActions };
 
 export function CanvasMenus() {
   return (
@@ -106,9 +114,13 @@ function ContextMenu() {
   const state = useSession((current) => (menu === null ? null : current));
   const items = useMemo(() => {
     if (menu === null || state === null) return [];
-    const ids = menu.on.type === "node" ? nodeActions : menu.on.type === "edge" ? edgeActions : canvasActions;
-    const commands = actionEntries(ids, actions, state, () => true);
-    const isAnnotation = menu.on.type === "node" && state.design.annotations.has(menu.on.id);
+    const commands = actionEntries(actionsByTarget[menu.on.type], actions, state, () => true).flatMap(
+      (entry): MenuEntry[] =>
+        ["focus-selection", "select-all"].includes(entry.id)
+          ? [entry, { kind: "submenu", id: "new-view", label: "New view", items: newViewEntries(actions, state) }]
+          : [entry],
+    );
+    const isAnnotation = menu.on.type === "node" && state.diagram.annotations.has(menu.on.id);
     const hasStyles = isAnnotation && requireEditable(state) === null;
     return hasStyles ? [...styleMenus(tools.session, selectedItems(state)), ...commands] : commands;
   }, [tools, menu, state, actions]);
@@ -119,7 +131,8 @@ function ContextMenu() {
       items={items}
       onClose={() => {
         tools.canvas.setState({ menu: null });
-        if (menu !== null && (menu.on.type === "node" || menu.on.type === "edge")) focusItem(menu.on.id);
+        if (menu && "id" in menu.on) focusItem(menu.on.id);
+        if (menu?.on.type === "view") focusViewTab();
       }}
     />
   );

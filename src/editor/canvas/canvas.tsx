@@ -28,7 +28,6 @@ import { createCanvasStore } from "./canvas-store.ts";
 import { syncCardDecorations } from "./edges/sync-card-decorations.ts";
 import { syncEdgeLabels } from "./edges/sync-edge-labels.ts";
 import { focusDuplicates } from "./focus.ts";
-import { useFocusActions } from "./focus-mode/use-focus-actions.ts";
 import { useImageDrop } from "./images/insert-images.ts";
 import { InkHost } from "./ink/ink-host.tsx";
 import { useClipboardKeys } from "./insert/clipboard.ts";
@@ -93,8 +92,6 @@ function CanvasContent({ Overlay }: CanvasProps) {
     placementAreaSlice,
     useCallback(() => getPlacementArea(view), [view]),
   );
-  // On unmount, a focus must restore the viewport before `useAutoFit` saves it.
-  useFocusActions(tools);
   useAutoFit(tools, frame);
   useLayoutView(tools);
   useCanvasActions(tools);

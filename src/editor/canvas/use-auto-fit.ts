@@ -4,12 +4,11 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { callAll } from "#src/core/util/listeners.ts";
-import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice, typedNodesSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import type { CanvasState } from "./canvas-state.ts";
@@ -18,13 +17,16 @@ import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import { legibleViewport } from "./legible-viewport.ts";
 import { centeredViewport, type FlowView } from "./react-flow-viewport.ts";
-import { allItemIds, boundsOfItems, revealWithDiagram, toScreenBox } from "./reveal-items.ts";
+import { allItemIds, boundsOfItems, revealItems, revealWithDiagram, toScreenBox } from "./reveal-items.ts";
 import { fitExpansion } from "./shards/follow-expansion.ts";
 
 type Viewport = ReturnType<FlowView["viewport"]>;
 
 /** Stores a session's viewport while the canvas shows another session. */
 const lastViewportSlice = defineNullableSlice<Viewport>();
+
+/** The viewport of each view that the user has panned or zoomed. The main diagram has no ID. */
+const viewportsSlice = defineSlice(() => new Map<string | undefined, Viewport>());
 
 /** The result of the last automatic fit, and the zoom limit that it had. */
 const lastFitSlice = defineNullableSlice<{ readonly viewport: Viewport; readonly maxZoom: number }>();
@@ -47,7 +49,8 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
     else tools.view.setViewport(before);
     const isLayoutPending = () => needsLayout(tools.session.getDesign());
     let wasLayoutPending = isLayoutPending();
-    let wasFocusView = false;
+    const openViewId = () => tools.session.getDiagram().shown?.view.id;
+    let viewId = openViewId();
     let animationFrame = 0;
     const scheduleRefit = (isInstant = false) => {
       cancelAnimationFrame(animationFrame);
@@ -69,17 +72,19 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
         if (isLayoutDone || (source === "load" && isOutOfView(tools))) fitAll(true);
       }),
       tools.canvas.subscribe((state, previous) => {
-        // A focus sets and restores the viewport itself.
-        const isFocusChange = wasFocusView || hasFocusView(tools.session);
-        if (state.groups !== previous.groups) wasFocusView = hasFocusView(tools.session);
         // Aligning or distributing a selection leaves the view alone.
-        if (isFocusChange || tools.session.store.getState().selectedNodes.size > 1) return;
+        if (viewId !== openViewId() || tools.session.store.getState().selectedNodes.size > 1) return;
         if (
           state.boxes !== previous.boxes &&
           !tools.canvas.isDragging() &&
           isRearranged(componentBoxes(previous), componentBoxes(state))
         )
           requestAnimationFrame(() => fitAll());
+      }),
+      tools.session.store.subscribe(() => {
+        const leftId = viewId;
+        viewId = openViewId();
+        if (leftId !== viewId && ui.get(presentationSlice) === null) switchViewport(tools, leftId, viewId);
       }),
       ui.subscribe(refitRequestsSlice, () => scheduleRefit()),
       ui.subscribe(typingEndsSlice, () => isFitted(tools) && scheduleRefit()),
@@ -96,6 +101,23 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
       callAll(subscriptions);
     };
   }, [tools, frame]);
+}
+
+function switchViewport(tools: CanvasTools, leftId?: string, openedId?: string): void {
+  const { session, view } = tools;
+  const { design, selectedNodes } = session.store.getState();
+  const viewports = uiStore(session).get(viewportsSlice);
+  if (isFitted(tools) || (leftId && !design.views.has(leftId))) viewports.delete(leftId);
+  else viewports.set(leftId, view.viewport());
+  const viewport = viewports.get(openedId);
+  if (viewport) view.setViewport(viewport);
+  else fitDiagram(tools, maxAutoZoom, true);
+  // By then, the bars have changed, and so has the selection if a link to a hidden component caused the switch.
+  requestAnimationFrame(() => {
+    const selected = session.store.getState().selectedNodes;
+    if (isFitted(tools)) refit(tools, true);
+    else if (selected !== selectedNodes) revealItems(tools, selected);
+  });
 }
 
 export function fitDiagram(tools: CanvasTools, maxZoom = maxAutoZoom, isInstant = false): void {

@@ -1,5 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -72,8 +74,13 @@ export function requireEditable(state: SessionState): string | null {
   return state.saveState.state === "read-only" ? "This design is read-only." : null;
 }
 
-function requireSelection(state: SessionState): string | null {
+function requireDeletable(state: SessionState): string | null {
   const isEmpty = state.selectedNodes.size + state.selectedEdges.size === 0;
+  const hasSharedItems = [...state.selectedNodes, ...state.selectedEdges].some(
+    (id) => !state.diagram.annotations.has(id),
+  );
+  if (state.diagram.shown && hasSharedItems)
+    return requireEditable(state) ?? "Use Remove from view or Delete from design.";
   return isEmpty ? "Nothing is selected." : requireEditable(state);
 }
 
@@ -118,7 +125,7 @@ export function sessionActions(session: Session): readonly Action[] {
       group: "edit",
       shortcuts: ["Delete", "Backspace"],
       keywords: ["remove"],
-      disabledReason: requireSelection,
+      disabledReason: requireDeletable,
       run: session.removeSelection,
     },
     {
@@ -126,10 +133,9 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Select all",
       group: "edit",
       shortcuts: ["Ctrl+A"],
-      disabledReason: ({ design }) =>
-        design.nodes.size + design.annotations.size === 0 ? "The design is empty." : null,
+      disabledReason: ({ diagram }) => (canvasItemCount(diagram) === 0 ? "The design is empty." : null),
       run: () => {
-        const { design } = getState();
+        const design = visiblePart(session.getDiagram());
         session.select([...design.nodes.keys(), ...design.annotations.keys()], design.edges.keys());
       },
     },

@@ -7,6 +7,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { questionOf, questionTitle, scenarioOf } from "#src/core/what-if/saved-questions.ts";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { effectsOf, findBlocker } from "#src/editor/shared/simulate-question.ts";
 import {
@@ -131,6 +132,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
               }}
             />
           </FieldScope>
+          {isStored && <ActionLabel id={`new-view-question ${saved.id}`}>New view</ActionLabel>}
           {isStored || !canSave ? null : (
             <Button size="small" onClick={() => save(undefined)}>
               Save as new

@@ -43,7 +43,7 @@ function keepSelectionVisible(tools: CanvasTools): () => void {
   const stopSession = session.store.subscribe((state) => {
     const before = seen;
     seen = state;
-    if (state.design !== before.design) selectCards();
+    if (state.diagram !== before.diagram) selectCards();
     else if (hasSelectionChanged(state, before)) reveal();
   });
   return () => {

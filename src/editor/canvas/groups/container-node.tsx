@@ -7,8 +7,8 @@ import { containerAppearance, hasInnerContainer } from "#src/core/appearance/mar
 import { canvasPalette } from "#src/core/appearance/palette.ts";
 import { fitTitleSize, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -35,7 +35,7 @@ export const ContainerNode = memo(function ContainerNode({
   const { session } = useCanvasTools();
   const { record } = data;
   const { id } = record;
-  const descendantCount = useSession((state) => descendantsOf(state.design, id).length);
+  const descendantCount = useSession((state) => descendantsOf(visiblePart(state.diagram), id).length);
   const hasMetrics = useSession(shouldShowMetrics);
   const worstSeverity = useWorstSeverity(id);
   const screenSize = useCanvas((state) => state.size);
@@ -45,9 +45,9 @@ export const ContainerNode = memo(function ContainerNode({
   const isTarget = useCanvas((state) => state.dropTarget === id);
   const titleShift = useCanvas((state) => state.titleShifts.get(id) ?? 0);
   const isRenaming = useCanvas((state) => state.renaming === id);
-  const isFocusView = useHasFocusView();
   const isOuter = useSession(
-    ({ design }) => record.highlight !== undefined && hasInnerContainer(design, id, kindDirectory.isContainer),
+    ({ diagram }) =>
+      record.highlight !== undefined && hasInnerContainer(visiblePart(diagram), id, kindDirectory.isContainer),
   );
   // A 1 px border fades away when zoomed out.
   const lineWidth = hasMetricText(level) ? 1 : 2;
@@ -98,7 +98,7 @@ export const ContainerNode = memo(function ContainerNode({
           )}
           {severity === null || !hasMetricText(level) ? null : <RiskIcon id={id} severity={severity} />}
         </div>
-        {isFar || isFocusView || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
+        {isFar || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
           <ToggleButton id={id} isCollapsed={false} onToggle={() => requestToggle(session, [id], true)} />
         )}
       </div>

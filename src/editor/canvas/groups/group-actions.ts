@@ -1,7 +1,7 @@
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { loadGroups } from "./lazy-groups.tsx";
@@ -11,16 +11,15 @@ export function requestToggle(session: Session, ids: readonly string[], isCollap
 }
 
 export function groupActions(session: Session): readonly Action[] {
-  return [...toggleActions(session), collapseSimilarAction(session)].map((action) => ({
-    ...action,
-    disabledReason: (state) => (hasFocusView(session) ? "Exit focus first." : (action.disabledReason?.(state) ?? null)),
-  }));
+  return [...toggleActions(session), collapseSimilarAction(session)];
 }
 
 /** Collapses the siblings of the selected components, or all siblings if nothing is selected. */
 function collapseSimilarAction(session: Session): Action {
-  const setsIn = ({ design, selectedNodes }: SessionState) =>
-    findSiblings(design).filter((set) => selectedNodes.size === 0 || set.some(({ id }) => selectedNodes.has(id)));
+  const setsIn = ({ diagram, selectedNodes }: SessionState) =>
+    findSiblings(visiblePart(diagram)).filter(
+      (set) => selectedNodes.size === 0 || set.some(({ id }) => selectedNodes.has(id)),
+    );
   return {
     id: "collapse-similar",
     name: "Collapse similar components",
@@ -42,7 +41,7 @@ function toggleActions(session: Session): readonly Action[] {
   return [true, false].flatMap((isCollapsed): readonly Action[] => {
     const [verb, state] = isCollapsed ? ["Collapse", "expanded"] : ["Expand", "collapsed"];
     const toggleable = (ids?: Iterable<string>): readonly string[] => {
-      const { nodes } = displayedDesign(session);
+      const { nodes } = visiblePart(displayedDesign(session));
       return [...(ids ?? nodes.keys())].filter((id) => {
         const node = nodes.get(id);
         return node !== undefined && (node.collapsed === true) !== isCollapsed && isContainerKind(node.kind);

@@ -19,8 +19,9 @@ const memorySlice = defineSlice<ArrangementMemory>(() => new Map());
 /** Whether each group that the viewer of a read-only design has toggled is collapsed. */
 const choicesSlice = defineSlice<Map<string, boolean>>((session) => {
   const choices = new Map<string, boolean>();
-  session.store.subscribe(({ saveState }) => {
-    if (saveState.state === "read-only" || choices.size === 0) return;
+  session.store.subscribe(({ saveState, diagram }, before) => {
+    const isSameView = diagram.shown?.view.id === before.diagram.shown?.view.id;
+    if ((saveState.state === "read-only" && isSameView) || choices.size === 0) return;
     choices.clear();
     uiStore(session).set(unsavedGroupsSlice, null);
   });

@@ -5,7 +5,7 @@ import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagram
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { focusSlice } from "#src/editor/shared/active-focus.ts";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { type JourneyHighlight, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
@@ -30,6 +30,7 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
   const isSequenceOpen = useUi(isSequenceOpenSlice);
   const session = useSessionCommands();
   const name = useSession(({ design }) => journeyName(design, journeyId));
+  const isShown = useSession(({ diagram }) => diagram.shown?.view.journey === journeyId);
   return (
     <section className={styles["bar"]} aria-label="Selected journey">
       <Menu
@@ -56,7 +57,7 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
       )}
       {isSequenceOpen ? null : <ToggleButton />}
       {isSequenceOpen ? null : <NumberStepsButton journeyId={journeyId} />}
-      {isSequenceOpen ? null : <FocusButton />}
+      {isSequenceOpen || isShown ? null : <ActionLabel id={`new-view-journey ${journeyId}`}>Open view</ActionLabel>}
       <Tooltip content="Deselect journey" shortcut={isSequenceOpen ? undefined : "Escape"}>
         <button
           type="button"
@@ -123,18 +124,6 @@ function NumberStepsButton({ journeyId }: { readonly journeyId: string }) {
       aria-pressed={isOn}
       onClick={action?.run}
     />
-  );
-}
-
-function FocusButton() {
-  const action = useAction("focus-journey")?.action;
-  const isActive = useUi(focusSlice, (focus) => focus?.isJourney === true);
-  return action === undefined || isActive ? null : (
-    <Tooltip content="Show only this journey">
-      <button type="button" className={styles["toggle"]} aria-label={action.name} onClick={action.run}>
-        Focus
-      </button>
-    </Tooltip>
   );
 }
 

@@ -2,7 +2,6 @@ import { useMemo } from "react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
@@ -12,6 +11,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { getSelectedEdge } from "../canvas-context.ts";
+import { isViewUnsaved } from "../views/use-view-actions.ts";
 import { stepActions } from "./step-actions.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
@@ -48,12 +48,13 @@ function journeyActions(session: Session): readonly Action[] {
       name: "Exit sequence or journey",
       group: "view",
       shortcuts: ["Escape"],
-      disabledReason: ({ selectedNodes, selectedEdges, explainedMetric, tool }) => {
+      disabledReason: (state) => {
+        const { selectedNodes, selectedEdges, explainedMetric, tool } = state;
         if (ui.get(selectedJourneySlice) === null) return "No journey is selected.";
         // Escape clears everything else first.
         const hasSelection = selectedNodes.size + selectedEdges.size > 0 || tool !== "select";
-        const openView = explainedMetric ?? ui.get(settingsRequestSlice) ?? ui.get(focusSlice);
-        return hasSelection || openView !== null ? "Deselect everything else first." : null;
+        const openView = explainedMetric ?? ui.get(settingsRequestSlice);
+        return hasSelection || openView !== null || isViewUnsaved(state) ? "Deselect everything else first." : null;
       },
       run: () => (isSequenceOpen() ? showDiagram(session) : selectJourney(session, null)),
     },

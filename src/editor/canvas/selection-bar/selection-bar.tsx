@@ -1,10 +1,10 @@
-import { Ellipsis, Focus } from "lucide-react";
+import { Ellipsis, EyeOff, Focus, Trash2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { recordName } from "#src/core/design/names.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
 import { selectedItems } from "#src/editor/session/style-actions.ts";
-import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -80,14 +80,16 @@ interface EditingControlsProps {
 
 function EditingControls({ first, selected }: EditingControlsProps): ReactElement {
   const { canvas } = useCanvasTools();
-  const isFocusView = useHasFocusView();
   const hasSeveralBoxes = useSession(({ selectedNodes }) => selectedNodes.size > 1);
   return (
     <>
       <StyleControls selected={selected} />
       <span className={styles["divider"]} />
       {selected.length === 1 ? <ItemControls item={first} /> : null}
-      {hasSeveralBoxes && !isFocusView ? <ArrangeButton /> : null}
+      {hasSeveralBoxes ? <ArrangeButton /> : null}
+      {"collapsed" in first && <ActionLabel id="focus-selection" />}
+      {"kind" in first && <ActionButton id="remove-from-view" icon={<EyeOff />} />}
+      {!("type" in first) && <ActionButton id="delete-from-design" icon={<Trash2 />} />}
       <IconButton
         label="More"
         size="small"

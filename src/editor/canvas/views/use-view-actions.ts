@@ -1,0 +1,118 @@
+import { useMemo } from "react";
+import type * as subjects from "#src/core/appearance/views/create-view.ts";
+import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
+import type { Action } from "#src/editor/session/actions.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
+import type { CanvasTools } from "../canvas-context.ts";
+
+/** The subjects load on demand. */
+type ChooseSubject = (from: typeof subjects, design: Design, selected: readonly DesignNode[]) => subjects.ViewSubject;
+
+/** The ID of the view that closing an unsaved view returns to. */
+const originSlice = defineSlice(() => "");
+
+export function isViewUnsaved({ design, diagram: { shown } }: SessionState): boolean {
+  return shown !== undefined && !design.views.has(shown.view.id);
+}
+
+export function requireNodes({ design, selectedNodes }: SessionState): string | null {
+  return lookUpAll(design.nodes, selectedNodes).length === 0 ? "Select a component first." : null;
+}
+
+export function newViewEntries(actions: readonly Action[], state: SessionState): readonly MenuEntry[] {
+  const named = actions.flatMap((action) =>
+    action.id.startsWith("new-view") ? { ...action, name: action.name.replace("New view: ", "") } : [],
+  );
+  return actionEntries(idsOf(named), named, state, () => true);
+}
+
+/** Registers the actions that create views, which a design without views also needs. */
+export function useViewActions(tools: CanvasTools): void {
+  const journeys = useSession(({ design }) => design.journeys);
+  const scenarios = useSession(({ design }) => design.scenarios);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the actions read both tables from the session.
+  useRegisteredActions(useMemo(() => viewActions(tools), [tools, journeys, scenarios]));
+}
+
+const aroundSelection: ChooseSubject = (from, design, selected) => {
+  const [first, second] = selected;
+  return first && !second && isGroup(first)
+    ? from.groupSubject(design, first.id)
+    : from.neighborsSubject(design, idsOf(selected));
+};
+
+function viewActions(tools: CanvasTools): readonly Action[] {
+  const { session } = tools;
+  const ui = uiStore(session);
+  const current = session.getDesign();
+  const journeyId = (): string => ui.get(selectedJourneySlice) ?? "";
+  const opener = (id: string, name: string, choose: ChooseSubject, check?: Action["disabledReason"]): Action => ({
+    id,
+    name,
+    group: "view",
+    ...(id.startsWith("focus") && {
+      shortcuts: ["Shift+3"],
+      keywords: ["focus", "isolate", "neighbors", "drill down"],
+    }),
+    disabledReason: (state) => (ui.get(presentationSlice) ? "End the presentation first." : (check?.(state) ?? null)),
+    async run() {
+      const { openSubject } = await import("./view-commands.ts");
+      const from = await import("#src/core/appearance/views/create-view.ts");
+      const state = session.store.getState();
+      const { design, diagram, selectedNodes } = state;
+      if (!isViewUnsaved(state)) ui.set(originSlice, diagram.shown?.view.id ?? "");
+      openSubject(tools, choose(from, design, lookUpAll(design.nodes, selectedNodes)), id.startsWith("new-view"));
+    },
+  });
+  return [
+    opener("focus-selection", "Open as view", aroundSelection, requireNodes),
+    opener(
+      "focus-journey",
+      "Open journey as view",
+      (from, design) => from.journeySubject(design, journeyId()),
+      () => (current.journeys.has(journeyId()) ? null : "Select a journey first."),
+    ),
+    opener(
+      "new-view-selection",
+      "New view: Selection",
+      (from, design, selected) => from.selectionSubject(design, idsOf(selected)),
+      requireNodes,
+    ),
+    opener("new-view-neighbors", "New view: Selection and neighbors", aroundSelection, requireNodes),
+    ...Array.from(current.journeys, ([id, journey]) =>
+      opener(`new-view-journey ${id}`, `New view: ${recordName(journey)} journey`, (from, design) =>
+        from.journeySubject(design, id),
+      ),
+    ),
+    ...Array.from(current.scenarios, ([id, scenario]) =>
+      opener(`new-view-question ${id}`, `New view: ${savedQuestionTitle(current, scenario)}`, (from, design) =>
+        from.questionSubject(design, scenario),
+      ),
+    ),
+    opener("new-view", "New view: Empty", (from, design) => from.selectionSubject(design, [])),
+    {
+      id: "exit-focus",
+      name: "Close unsaved view",
+      group: "view",
+      shortcuts: ["Escape"],
+      keywords: ["exit focus"],
+      disabledReason: (state) => (isViewUnsaved(state) ? null : "No unsaved view is open."),
+      run: () => session.openView(session.getDesign().views.get(ui.get(originSlice))),
+    },
+  ];
+}
+
+/** Returns the keyboard focus from a tab's menu or name field. */
+export function focusViewTab(): void {
+  requestAnimationFrame(() => document.querySelector<HTMLElement>("[aria-label=Views] [aria-selected=true]")?.focus());
+}
