@@ -1,5 +1,5 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { ImportDialog, type UpdateOffer } from "#src/editor/import/import-dialog.tsx";
@@ -73,14 +73,13 @@ function offerOf({ session, refusal }: UpdateTarget): UpdateOffer {
     : { design, isShared: saveState.state === "lent" || readHostedRoom(designId) !== null };
 }
 
-const replaceDesign: Command<Design> = (current, imported) =>
-  succeed({ ...current, ...imported, name: current.name === defaultDesignName ? imported.name : current.name });
-
 function applyToOpenDesign(session: Session, label: string, design: Design): boolean {
-  const hadTraffic = hasTraffic(session.getDesign());
+  // The import replaces the stored design, even if a view is open.
+  const current = session.getDesign();
+  const name = current.name === defaultDesignName ? design.name : current.name;
   // The first rate opens the analysis pane only if metrics aren't hidden.
-  if (!hadTraffic && hasTraffic(design)) session.setMetricsVisibility("auto");
-  const isApplied = session.runOrNotify(label, replaceDesign, design);
+  if (!hasTraffic(current) && hasTraffic(design)) session.setMetricsVisibility("auto");
+  const isApplied = session.runOrNotify(label, () => succeed({ ...current, ...design, name }), null);
   if (isApplied) refitDiagram(session);
   return isApplied;
 }

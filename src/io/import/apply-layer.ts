@@ -17,6 +17,7 @@ import { mergeEdges } from "./merge-edges.ts";
 import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
 import { mergeNodes } from "./merge-nodes.ts";
 import { mergeRoute } from "./merge-routes.ts";
+import { mergeViews } from "./merge-views.ts";
 import type { Link } from "./orient-connections.ts";
 import { formatOrigin, parseOrigin } from "./provenance.ts";
 import { addSequenceJourneys } from "./sequence-journeys.ts";
@@ -60,7 +61,7 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
   });
   const { design, links } = mergeEdges(mergeNodes(layer, nodes, isOwn), edges, layer, isOwn);
   const graph = { ...layer.graph, journeys: withRouteIds(layer.graph.journeys ?? [], design, links) };
-  const merged = mergeJourneys(design, journeyIds, nodes, choices, { ...layer, graph });
+  const merged = mergeJourneys(mergeViews(design, nodes, layer), journeyIds, nodes, choices, { ...layer, graph });
   return {
     design: withNotes(withoutBrokenCalls(withSequence(merged, nodes, layer, choices)), layer),
     nodes: [...nodes.values()].filter(({ node }) => design.nodes.has(node.id)),

@@ -188,6 +188,16 @@ export interface ImportedNote {
   readonly box?: Box;
 }
 
+export interface ImportedView {
+  /** Comes from the view's key in the source, so that a renamed view still matches. */
+  readonly id: string;
+  readonly name: string;
+  /** Component keys. */
+  readonly members: readonly string[];
+  /** The keys of the groups that show as one card. */
+  readonly collapsed: readonly string[];
+}
+
 export interface ImportWarning {
   readonly message: string;
   readonly at?: SourceLocation;
@@ -208,6 +218,7 @@ export interface ImportedGraph {
   readonly sequence?: ImportedSequence;
   readonly moves?: readonly KeyMove[];
   readonly notes?: readonly ImportedNote[];
+  readonly views?: readonly ImportedView[] | undefined;
   readonly warnings: readonly ImportWarning[];
   /** True if the reader stopped because it found too many connections. The import is then refused. */
   readonly isTruncated?: boolean;

@@ -6,6 +6,7 @@ import {
   type ImportedConnection,
   type ImportedNote,
   type ImportedSequence,
+  type ImportedView,
   type ImportWarning,
   type SourceLocation,
 } from "#src/io/import/imported-graph.ts";
@@ -57,6 +58,7 @@ export class Chart {
   readonly warnings: ImportWarning[] = [];
   title: string | undefined;
   sequence: ImportedSequence | undefined;
+  views?: readonly ImportedView[];
   readonly #openGroups: (ChartNode | null)[] = [];
 
   /** Gets or creates a component. Its name defaults to its key. */

@@ -50,13 +50,14 @@ export function toGraph(chart: Chart): ImportedGraph {
         ...definedFields({ skipped, sizes, settings, shape }),
       };
     });
-  const { title, notes, warnings, sequence } = chart;
+  const { title, notes, views, warnings, sequence } = chart;
   const graph = {
     ...(title && { title }),
     components,
     connections,
     ...(sequence && { sequence: { ...sequence, ...(title && { title }) } }),
     notes,
+    views,
     warnings,
   };
   return sequence ? graph : guessFromPosition(separateTooling(graph));

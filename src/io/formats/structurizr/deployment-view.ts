@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import { Chart } from "../chart/chart.ts";
 import { markUnconditionalCalls } from "../chart/exported-labels.ts";
 import { addNode, describeElement, describeRelationship, isExport, sizesOf } from "./describe-elements.ts";
@@ -23,9 +24,7 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     node.isGroup = type === "deploymentNode";
     describeElement(workspace, node, instanceOf ?? element, host);
     if (!node.isGroup) node.sizes ??= sizesOf([element]) ?? (isExport(workspace) ? { instances: 1 } : undefined);
-    if (instanceOf === undefined) continue;
-    if (!instances.has(instanceOf)) instances.set(instanceOf, []);
-    instances.get(instanceOf)?.push(element);
+    if (instanceOf) appendTo(instances, instanceOf, element);
   }
   const connect = (relationship: Relationship, source: Element, target: Element): void => {
     const [from = source, to = target] = [source, target].map((end) => (isHost(end) ? end.children[0] : end));

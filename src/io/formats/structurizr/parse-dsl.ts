@@ -1,8 +1,10 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { addWarning, type SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
 import { ChartError, checkDepth } from "../chart/chart.ts";
 import { describeMissingFile } from "../chart/source-lines.ts";
+import { applyExpression, type DslView, viewTypes } from "./dsl-view.ts";
 import { type DslLine, tokenize } from "./tokenize.ts";
 import { type Element, type ElementType, splitList, Workspace } from "./workspace.ts";
 
@@ -27,6 +29,7 @@ interface Scope {
   /** The prefix of hierarchical identifiers, such as "shop.api.". */
   readonly prefix: string;
   readonly styledTag?: string;
+  readonly view?: DslView;
 }
 
 type Field = "description" | "technology" | "tags" | "instances" | "deploymentGroups";
@@ -64,6 +67,8 @@ class DslParser {
   readonly #identifiers = new Map<string, Element>();
   readonly #flatIdentifiers = new Map<string, Element>();
   readonly #prefixes = new Map<Element, string>();
+  /** Tests for the members of each group and deployment environment, by lowercase identifier. */
+  readonly #sets = new Map<unknown, (element: Element) => boolean>();
   /** Relationships are added last, so they can name an element that's declared later. */
   readonly #deferred: (() => void)[] = [];
   #lineCount = 0;
@@ -129,7 +134,8 @@ class DslParser {
       return null;
     }
     if (keyword.startsWith("!")) return this.#directive(keyword, tokens, id, scope, at);
-    if (scope.mode === "views" || scope.mode === "style") return this.#view(keyword, second, scope);
+    if (scope.view) return this.#viewStatement(keyword, tokens, scope.view, { ...scope, at });
+    if (scope.mode === "views" || scope.mode === "style") return this.#view(keyword, tokens, { ...scope, at });
     if (scope.mode === "archetypes") {
       const base = this.#archetypes.get(arrow.exec(keyword)?.[1] ?? keyword);
       const details = { keyword, description: "", technology: "", ...base, tags: [...(base?.tags ?? [])] };
@@ -147,7 +153,7 @@ class DslParser {
     scope: Scope,
     at: SourceLocation,
   ): Partial<Scope> | null {
-    if (keyword === "!include") this.#include(first, at, scope.mode === "model");
+    if (keyword === "!include") this.#include(first, at, scope.mode !== "style");
     else if (/^!(?:const|constant|var)$/.test(keyword)) this.#constants.set(first, second);
     else if (/^!(?:script|plugin|components)$/.test(keyword))
       this.#warn(
@@ -181,13 +187,44 @@ class DslParser {
     else this.#readFile(file);
   }
 
-  #view(keyword: string, argument: string, scope: Scope): Partial<Scope> | null {
+  #view(keyword: string, tokens: readonly string[], scope: Scope): Partial<Scope> | null {
+    const [, argument = "", environment = ""] = tokens;
     if (keyword === "element") return { mode: "style", styledTag: argument };
     if (keyword === "shape" && scope.styledTag !== undefined)
       this.#workspace.shapes.set(scope.styledTag, argument.toLowerCase());
-    const system = keyword === "systemcontext" || keyword === "container" ? this.#find(argument, scope) : undefined;
-    if (system !== undefined) this.#workspace.viewed.add(system);
-    return /^(?:styles|light|dark)$/.test(keyword) ? {} : null;
+    if (/^(?:filtered|image|custom)$/.test(keyword))
+      this.#warn("Filtered, image, and custom views aren't imported.", scope.at);
+    const [noun, keyIndex = 0] = viewTypes.get(keyword) ?? [];
+    if (!noun) return /^(?:styles|light|dark)$/.test(keyword) ? { mode: "style" } : null;
+    const subject = keyIndex > 1 ? this.#find(argument, scope) : undefined;
+    if (subject && /^(?:systemcontext|container)$/.test(keyword)) this.#workspace.viewed.add(subject);
+    const key = tokens[keyIndex] || joinNonEmpty([noun, environment || subject?.name], ": ");
+    const view: DslView = { key, name: key, type: keyword, subject, environment, members: new Set() };
+    this.#workspace.views.push(view);
+    return { view };
+  }
+
+  #viewStatement(keyword: string, tokens: readonly string[], view: DslView, scope: Scope): Partial<Scope> | null {
+    if (keyword === "title") view.name = tokens[1] || view.key;
+    if (/^(?:title|description|default|autolayout|animation|properties|url)$/.test(keyword)) return null;
+    const { elements } = this.#workspace;
+    const find = (id: string): readonly Element[] => {
+      const element = this.#find(id, scope);
+      return elements.filter(this.#sets.get(id.toLowerCase()) ?? ((each) => each === element));
+    };
+    // Any other line is a step of a dynamic view, such as `1: a -> b "Reads"`.
+    const expressions = /^(?:in|ex)clude$/.test(keyword)
+      ? tokens.slice(1)
+      : tokens.filter((token) => !/^(?:->|[\d.]+:)$/.test(token)).slice(0, 2);
+    for (const text of expressions) {
+      // Each expression searches the whole model, so it counts toward the length limit.
+      this.#lineCount += (elements.length + this.#deferred.length) / 2000;
+      this.#deferred.push(() => {
+        if (!applyExpression(this.#workspace, view, text, keyword === "exclude", find))
+          this.#warn(`A view ignores “${text.slice(0, 60)}”, which is unsupported or matches no element.`, scope.at);
+      });
+    }
+    return {};
   }
 
   #modelStatement(
@@ -206,6 +243,7 @@ class DslParser {
       if (type === "instance" && instanceOf === undefined) return null;
       const added = this.#workspace.add(type, instanceOf?.name ?? name, element, scope.environment, at);
       Object.assign(added, {
+        keyword,
         instanceOf,
         groups: scope.groups,
         description: archetype?.description ?? "",
@@ -239,8 +277,12 @@ class DslParser {
       case "views":
         return { mode: keyword };
       case "group":
+        for (const key of [id, scope.prefix + id])
+          this.#sets.set(key, ({ parent, groups }) => parent === element && groups.includes(name));
         return { groups: [...scope.groups, name] };
       case "deploymentenvironment":
+        for (const key of [id, name.toLowerCase()])
+          this.#sets.set(`environment ${key}`, (each) => each.environment === name);
         return { environment: name, prefix: id === undefined ? `#${name}.` : `${id}.` };
       default:
         if (details !== null) setField(details, keyword, tokens.slice(1));

@@ -95,6 +95,12 @@ export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace 
     const system = byId.get(textAt(view, "softwareSystemId"));
     if (system !== undefined) workspace.viewed.add(system);
   }
+  for (const view of Object.values(asRecord(views)).flatMap(asList)) {
+    const key = textAt(view, "key") || "View";
+    const listed = listAt(view, "elements").flatMap((each) => byId.get(textAt(each, "id")) ?? []);
+    const members = new Set(listed.filter(({ type }) => type !== "deploymentNode"));
+    workspace.views.push({ key, name: textAt(view, "title") || key, members });
+  }
   workspace.name = textAt(root, "name");
   copyProperties(root, workspace.properties);
   return workspace;

@@ -5,6 +5,7 @@ import { parseLabel } from "../chart/label.ts";
 import { type Page, readPages } from "../chart/read-pages.ts";
 import { drawDeploymentView } from "./deployment-view.ts";
 import { isExport } from "./describe-elements.ts";
+import { mapViews } from "./map-views.ts";
 import { parseWorkspaceDsl } from "./parse-dsl.ts";
 import { parseWorkspaceJson } from "./parse-json.ts";
 import { drawStaticView } from "./static-view.ts";
@@ -42,6 +43,7 @@ function findPages(input: ReadInput): readonly Page[] {
     read: () => {
       const chart = draw();
       chart.title = parseLabel(workspace.name);
+      chart.views = mapViews(workspace, chart);
       chart.warnings.push(...warnings);
       return chart;
     },

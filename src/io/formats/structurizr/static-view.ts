@@ -1,3 +1,4 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import { Chart } from "../chart/chart.ts";
 import { addNode, describeElement, describeRelationship, sizesOf } from "./describe-elements.ts";
 import { type Element, lineage, type Relationship, type Workspace } from "./workspace.ts";
@@ -68,20 +69,15 @@ export function drawStaticView(
     ({ source, target }) => isInFocus(source) || isInFocus(target),
   );
   const neighbors = new Set(relationships.flatMap(({ source, target }) => [...lineage(source), ...lineage(target)]));
-  const instances = new Map<Element | undefined, Element[]>();
-  for (const element of workspace.elements) {
-    if (element.environment !== environment) continue;
-    if (!instances.has(element.instanceOf)) instances.set(element.instanceOf, []);
-    instances.get(element.instanceOf)?.push(element);
-  }
+  const deployed = workspace.elements.filter((element) => element.environment === environment);
+  const instances = groupBy(deployed, (element) => element.instanceOf);
   const unrelated = new Set(
     workspace.elements.filter(
       (element) => element.type === "system" && element.children.length === 0 && !neighbors.has(element),
     ),
   );
   for (const element of workspace.elements) {
-    const isShown =
-      isInFocus(element) || neighbors.has(element) || (focus !== undefined && lineage(focus).includes(element));
+    const isShown = isInFocus(element) || neighbors.has(element) || lineage(focus).includes(element);
     if (element.environment !== "" || visibleElement(element, isExpanded) !== element || !isShown) continue;
     const node = addNode(chart, element, element.parent);
     node.isGroup = isExpanded(element);

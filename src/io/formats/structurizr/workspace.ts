@@ -15,6 +15,8 @@ export interface Element {
   /** The path of names from the root, so JSON and DSL give the same keys. */
   readonly key: string;
   readonly type: ElementType;
+  /** The lowercase keyword that declares the element in the DSL. */
+  readonly keyword?: string;
   readonly name: string;
   readonly at: SourceLocation;
   readonly parent: Element | null;
@@ -43,6 +45,13 @@ export interface Relationship {
   readonly at: SourceLocation;
 }
 
+export interface WorkspaceView {
+  readonly key: string;
+  name: string;
+  /** Has no deployment nodes, because they only enclose the members. */
+  readonly members: Set<Element>;
+}
+
 /** The elements and relationships of a Structurizr workspace. Both the JSON and the DSL parser fill it. */
 export class Workspace {
   name = "";
@@ -54,6 +63,7 @@ export class Workspace {
   readonly shapes = new Map<string, string>();
   /** The systems that a view is about. The others are outside the author's scope. */
   readonly viewed = new Set<Element>();
+  readonly views: WorkspaceView[] = [];
   readonly warnings: ImportWarning[] = [];
   readonly #keyCounts = new Map<string, number>();
 
@@ -90,11 +100,11 @@ export class Workspace {
 }
 
 /** Returns an element and its ancestors, innermost first. */
-export function lineage(element: Element): readonly Element[] {
-  const chain: Element[] = [];
-  for (let next: Element | null = element; next !== null; next = next.parent) chain.push(next);
-  return chain;
-}
+export const lineage = (element?: Element | null): readonly Element[] =>
+  element ? [element, ...lineage(element.parent)] : [];
+
+export const isWithin = (element: Element, others: ReadonlySet<unknown>): boolean =>
+  lineage(element).some((each) => others.has(each));
 
 export const splitList = (text: string): readonly string[] =>
   text

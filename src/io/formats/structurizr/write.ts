@@ -1,5 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { machineCount } from "#src/core/appearance/node-appearance.ts";
+import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
+import { recordName } from "#src/core/design/names.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
 import { joinDetails } from "../export-labeler.ts";
@@ -96,11 +99,22 @@ export function writeStructurizr(input: ExportInput): string {
       ),
     ),
   ];
+  const viewLines = (view: View): readonly string[] => {
+    const shown = shownNodeIds(input.design, view);
+    // A key allows only these characters. Lowercase keeps it apart from the keys of the two standard views.
+    const viewKey = uniqueName(view.id.toLowerCase().replace(/[^\w-]/g, "-"), "views").replace(" ", "--");
+    return block(`container system "${viewKey}"`, [
+      `title "${sanitize(recordName(view))}"`,
+      ...nodes.flatMap(({ key, node, form }) => (shown.has(node.id) && form !== "zone" ? `include ${key}` : [])),
+      "autoLayout lr",
+    ]);
+  };
   const shapes = Object.entries({ Person: "Person", Store: "Cylinder", Cache: "Hexagon", Queue: "Pipe" });
   const views = [
     ...['container system "Containers"', 'deployment system "Production" "Deployment"'].flatMap((view) =>
       block(view, ["include *", "autoLayout lr"]),
     ),
+    ...[...input.design.views.values()].flatMap(viewLines),
     ...block("styles", [
       ...shapes.flatMap(([tag, shape]) => block(`element "${tag}"`, [`shape ${shape}`])),
       ...Object.values(edgeTypes).flatMap(({ tag, style }) => block(`relationship "${tag}"`, style)),
