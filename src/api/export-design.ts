@@ -13,6 +13,7 @@ import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { throwInvalidValue } from "./design-error.ts";
+import { findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
 import { today } from "./options.ts";
 import { prepareWithScenario } from "./prepare.ts";
@@ -39,10 +40,11 @@ const buildDocument = (design: Design, options: ExportOptions): ReportDocument =
   buildReport(reportContextOf(design, { ...options, date: today() }), { isFull: options.full === true });
 
 function createWriter({ title, needs = "", write }: Format): Writer {
-  return async (design, { table = "parts", load = 1, scenario }) => {
+  return async (design, { table = "parts", load = 1, scenario, view }) => {
     const exportInput = {
       design,
       table,
+      diagrams: view === undefined ? undefined : [findViewDiagram(design, view)],
       // A getter, because only some formats need the analysis report.
       get report() {
         const prepared = prepareWithScenario(design, scenario);

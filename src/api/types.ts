@@ -147,6 +147,8 @@ export interface DrawOptions extends Circumstances {
   readonly legend?: boolean;
   /** Shows every rate and utilization. By default, only components above 70% utilization show them. */
   readonly allNumbers?: boolean;
+  /** The name or ID of a view to draw. Default "Everything". You can't combine it with `focus` or `journey`. */
+  readonly view?: string;
   /** The name or ID of a component to draw with only its neighbors, or of a journey to draw alone. */
   readonly focus?: string;
   /** The name or ID of a journey to draw as a sequence diagram. You can't combine it with `focus` or `legend`. */

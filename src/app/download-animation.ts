@@ -19,13 +19,14 @@ const maxPixels = 1_000_000;
 
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
-  const { design: stored, report, simulation: run } = session.store.getState();
+  const { diagram, report, simulation: run } = session.store.getState();
   if (run === null) return;
-  const design = withAllExpanded(stored, kindDirectory.isContainer);
+  const design = withAllExpanded(diagram, kindDirectory.isContainer);
   const { theme } = preferences.getState().image;
   const svg = renderSvg(design, catalog, report, {
     theme,
     hasBlankMetrics: true,
+    journey: null,
     withSource: false,
     isSketch: false,
     logos: showLogos.isOn() ? await importLogos() : undefined,

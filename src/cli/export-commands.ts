@@ -37,6 +37,7 @@ export function addExportCommands(root: Command): void {
       ),
     )
     .option("--title [text]", "add a title (default text: the design's name)")
+    .option("--view <name>", "draw one of the design's views (name or ID)")
     .option("--focus <name>", "draw only a component and its neighbors, or one journey (name or ID)")
     .addOption(
       new Option("--journey <id>", "draw a journey as a sequence diagram (name or ID)").conflicts(["focus", "legend"]),

@@ -17,7 +17,7 @@ import { loadDesignArgument, withIds } from "./load-design.ts";
 import type { ToolArguments, ToolContext, ToolResponse } from "./tool.ts";
 
 export function describeDesign(design: Design): ToolResponse {
-  const tables = { Component: design.nodes, Journey: design.journeys, Scenario: design.scenarios };
+  const tables = { Component: design.nodes, Journey: design.journeys, Scenario: design.scenarios, View: design.views };
   const ids = Object.entries(tables).flatMap(([noun, table]) => {
     const items = namedItems(table, noun).map(({ id, name }) => `${name} = ${id}`);
     return items.length === 0 ? [] : `${noun} IDs: ${items.join("; ")}`;

@@ -128,6 +128,7 @@ export const inputs = {
   },
   overwrite: { type: "boolean", description: 'Replace "out" if it exists' },
   origin: { type: "string", description: "URL of the editor for a link (default: the local editor)" },
+  view: { type: "string", description: "ID or name of a view to show in png, svg, or drawio" },
   focus: { type: "string", description: "ID or name of a component or journey to limit the image to" },
   table: { type: "string", enum: tableNames, description: "Table to export as CSV (default: `parts`)" },
   full: { type: "boolean", description: "Add failure analysis, costs, and every setting to a report" },
@@ -144,5 +145,15 @@ export type InputName = keyof typeof inputs;
 export const designInputs = ["design", "file", "rate", "samplingRate", "page", "profiles", "with"] as const;
 
 export const imageInputs = ["theme", "background", "title", "legend", "journey"] as const;
-export const exportInputs = ["out", "format", "overwrite", "origin", "focus", "table", "full", "paper"] as const;
+export const exportInputs = [
+  "out",
+  "format",
+  "overwrite",
+  "origin",
+  "view",
+  "focus",
+  "table",
+  "full",
+  "paper",
+] as const;
 export const questionInputs = ["spike", "journey", "down", "slow", "for", "swap", "combinations", "question"] as const;

@@ -27,13 +27,15 @@ test.each([
 test("an image of a selection stays in place, keeps its step numbers, and reveals nothing else", () => {
   const cropped = crop("booking", "orders");
   expect(cropped?.nodes.get("booking")?.position).toEqual({ x: 380, y: 228 });
-  const svg = renderDiagramSvg(state, null, defaultImagePreferences, null, null, cropped);
+  const svg = renderDiagramSvg(state, defaultImagePreferences, { diagram: design, selection: cropped });
   for (const text of [">Booking<", ">Orders<", ">2<"]) expect(svg).toContain(text);
   expect(svg).not.toMatch(/Fans|Mail|VPC|<metadata/);
 });
 
 test("a selected legend lists the whole journey", () => {
-  expect(renderDiagramSvg(state, null, defaultImagePreferences, null, null, crop("legend"))).toContain("Mail");
+  expect(renderDiagramSvg(state, defaultImagePreferences, { diagram: design, selection: crop("legend") })).toContain(
+    "Mail",
+  );
 });
 
 test.each([
@@ -41,6 +43,6 @@ test.each([
   [{ theme: "dark" }, "#0d131a"],
   [{ theme: "dark", background: "white" }, "#ffffff"],
 ] as const)("the background for %j is %s", (options, fill) => {
-  const svg = renderDiagramSvg(state, null, { ...defaultImagePreferences, ...options }, null, null, null);
+  const svg = renderDiagramSvg(state, { ...defaultImagePreferences, ...options }, { diagram: design });
   expect(/<rect [^>]*fill="(#\w+)"/.exec(svg)?.[1]).toBe(fill);
 });

@@ -194,8 +194,12 @@ export function exportActions(session: Session): readonly Action[] {
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.copySvg(session)),
     },
-    sequenceAction("SVG", (exporters, sequence) => exporters.downloadSvg(session, sequence)),
-    sequenceAction("PNG", (exporters, sequence) => exporters.downloadPng(session, 2, sequence)),
+    sequenceAction("SVG", (exporters, sequence) =>
+      exporters.downloadSvg(session, [exporters.openSubject(session, sequence)]),
+    ),
+    sequenceAction("PNG", (exporters, sequence) =>
+      exporters.downloadPng(session, 2, [exporters.openSubject(session, sequence)]),
+    ),
     sequenceAction("Mermaid", (exporters, sequence) => exporters.downloadMermaidSequence(session, sequence)),
   ];
 }

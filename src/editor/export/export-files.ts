@@ -1,14 +1,13 @@
 import { catalog } from "#library/catalog.ts";
-import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { focusSlice } from "#src/editor/shared/active-focus.ts";
-import { download } from "#src/editor/shared/download.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { type ImagePreferences, preferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -25,9 +24,11 @@ import { embedFont } from "#src/io/svg/embed-font.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
+import { diagramName } from "#src/io/svg/view-labels.ts";
+import { zipFiles } from "#src/io/zip-files.ts";
 import { cropToSelection } from "./crop-to-selection.ts";
 import { exportFileName, openSequence } from "./export-sequence.ts";
-import { printImage } from "./print-image.ts";
+import { printImages } from "./print-images.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
@@ -35,49 +36,75 @@ import { requireClipboard } from "./require-clipboard.ts";
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
 
-type State = Pick<SessionState, "design" | "report" | "metricsVisibility">;
-
-/** Returns the selected items as the canvas shows them, or null if nothing is selected. */
-function selectionOf(session: Session): Design | null {
-  const { design, selectedNodes } = session.store.getState();
-  return cropToSelection(uiStore(session).get(focusSlice)?.design ?? design, selectedNodes);
+/** The content of one image. */
+export interface ImageSubject {
+  readonly diagram: Design;
+  /** A line below the design's name. */
+  readonly subtitle?: string;
+  /** If omitted, a journey's view highlights its journey. */
+  readonly highlight?: JourneyHighlight | null;
+  /** Replaces the diagram. */
+  readonly sequence?: JourneySequence | null;
+  readonly selection?: Design | null;
 }
 
-export async function printDiagram(
-  session: Session,
-  sequence = openSequence(session),
-  selection: Design | null = null,
-): Promise<ExportMessage> {
-  await printImage(renderSession(session, sequence, selection));
+export function openSubject(session: Session, sequence = openSequence(session)): ImageSubject {
+  return { diagram: session.getDiagram(), highlight: uiStore(session).get(journeyHighlightSlice), sequence };
+}
+
+/** Limits the open diagram to the selected items, if there are any. */
+function selectedSubject(session: Session): ImageSubject {
+  const { diagram, selectedNodes } = session.store.getState();
+  const subject = openSubject(session);
+  return subject.sequence ? subject : { ...subject, selection: cropToSelection(diagram, selectedNodes) };
+}
+
+export async function printDiagram(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {
+  await printImages(subjects.map((subject) => renderSession(session, subject)));
   return "";
 }
 
-export async function downloadSvg(
-  session: Session,
-  sequence = openSequence(session),
-  selection: Design | null = null,
-): Promise<ExportMessage> {
-  download(
-    exportFileName(session, sequence, "svg"),
-    await embedFont(renderSession(session, sequence, selection)),
-    "image/svg+xml",
-  );
+export async function downloadSvg(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {
+  await downloadImages(session, subjects, "svg", async (svg) => new TextEncoder().encode(await embedFont(svg)));
   return "";
 }
 
 export async function downloadPng(
   session: Session,
   scale: number,
-  sequence = openSequence(session),
-  selection: Design | null = null,
+  subjects = [openSubject(session)],
 ): Promise<ExportMessage> {
-  const design = session.getDesign();
-  const image = await rasterize(renderSession(session, sequence, selection), scale);
-  const png = new Uint8Array(await image.png.arrayBuffer());
-  // The embedded design lets the PNG be imported again, but would reveal what a selection leaves out.
-  const bytes = selection === null ? embedInPng(png, printDesignFile(withStoredProducts(design))) : png;
-  download(exportFileName(session, sequence, "png"), new Blob([new Uint8Array(bytes)], { type: "image/png" }));
-  return describeDownscale(image, scale);
+  const source = printDesignFile(withStoredProducts(session.getDesign()));
+  let message = "";
+  await downloadImages(session, subjects, "png", async (svg, { selection }) => {
+    const image = await rasterize(svg, scale);
+    message ||= describeDownscale(image, scale);
+    const png = new Uint8Array(await image.png.arrayBuffer());
+    // The embedded design lets the PNG be imported again, but would reveal what a selection leaves out.
+    return selection ? png : embedInPng(png, source);
+  });
+  return message;
+}
+
+const mediaTypes = { svg: "image/svg+xml", png: "image/png", zip: "application/zip" };
+
+/** Downloads one image, or a ZIP file of several. Their numbers keep them in order and their names unique. */
+async function downloadImages(
+  session: Session,
+  subjects: readonly ImageSubject[],
+  extension: "svg" | "png",
+  encode: (svg: string, subject: ImageSubject) => Promise<Uint8Array>,
+): Promise<void> {
+  const save = (name: string, bytes: Uint8Array, type: string): void =>
+    download(name, new Blob([new Uint8Array(bytes)], { type }));
+  const files: [string, Uint8Array][] = [];
+  for (const subject of subjects) {
+    const { diagram, sequence } = subject;
+    const bytes = await encode(renderSession(session, subject), subject);
+    if (subjects.length === 1) return save(exportFileName(diagram, sequence, extension), bytes, mediaTypes[extension]);
+    files.push([fileName(`${files.length + 1} ${diagramName(diagram)}`, extension), bytes]);
+  }
+  save(fileName(session.getDesign().name, "zip"), zipFiles(files), mediaTypes.zip);
 }
 
 /** Copies the verdict and one line per component, for chats and LLM prompts. */
@@ -92,8 +119,8 @@ export async function copyDescription(state: SessionState): Promise<ExportMessag
 
 /** Copies the diagram as a fenced Mermaid block, which GitHub renders in READMEs, issues, and pull requests. */
 export async function copyForGitHub(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
-  const { design, report } = session.store.getState();
-  const text = sequence === null ? writeMermaid(design, catalog, report) : writeMermaidSequence(design, sequence);
+  const { design, diagram, report } = session.store.getState();
+  const text = sequence === null ? writeMermaid(diagram, catalog, report) : writeMermaidSequence(design, sequence);
   if (text === null) return "This design is too large for Mermaid. Export an SVG instead.";
   await requireClipboard().writeText(toFencedBlock(text));
   return "Copied the diagram. Paste it into a README, an issue, or a pull request.";
@@ -130,33 +157,25 @@ export function copyTextAndHtml(text: string | Promise<string>, html: string | P
   ]);
 }
 
-export async function copyPng(
-  session: Session,
-  sequence = openSequence(session),
-  selection = sequence ? null : selectionOf(session),
-): Promise<ExportMessage> {
-  const rendering = rasterize(renderSession(session, sequence, selection), 2);
+export async function copyPng(session: Session, subject = selectedSubject(session)): Promise<ExportMessage> {
+  const rendering = rasterize(renderSession(session, subject), 2);
   // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
   await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
-  return `Copied the ${selection ? "selection as an " : ""}image. ${describeDownscale(await rendering, 2)}`.trim();
+  return `Copied the ${subject.selection ? "selection as an " : ""}image. ${describeDownscale(await rendering, 2)}`.trim();
 }
 
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
 export async function copySvg(session: Session): Promise<ExportMessage> {
-  const sequence = openSequence(session);
-  const selection = sequence ? null : selectionOf(session);
-  await requireClipboard().writeText(renderSession(session, sequence, selection));
-  return `Copied the ${selection ? "selection" : "diagram"} as SVG.`;
+  const subject = selectedSubject(session);
+  await requireClipboard().writeText(renderSession(session, subject));
+  return `Copied the ${subject.selection ? "selection" : "diagram"} as SVG.`;
 }
 
-/** Renders a sequence, or else the diagram with the metrics, journey, and focus that the canvas shows. */
+/** Renders a sequence, or else a diagram with the whole design's metrics. */
 export function renderDiagramSvg(
-  state: State,
-  highlight: JourneyHighlight | null,
+  state: Pick<SessionState, "design" | "report" | "metricsVisibility">,
   image: ImagePreferences,
-  focus: FocusView | null,
-  sequence: JourneySequence | null,
-  selection: Design | null,
+  { diagram, subtitle, highlight, sequence = null, selection = null }: ImageSubject,
 ): string {
   const { design, report } = state;
   const { theme, background = defaultBackground(theme), hasTitle, hasLegend, hasJourney } = image;
@@ -173,35 +192,23 @@ export function renderDiagramSvg(
       nodes: report?.nodes,
     });
   }
-  const path = hasJourney ? (highlight?.path ?? null) : null;
-  return renderSvg(design, catalog, report, {
+  const shown = hasJourney ? highlight : null;
+  return renderSvg(diagram, catalog, report, {
     theme,
     background,
-    title: hasTitle ? design.name : "",
+    title: joinNonEmpty([hasTitle && design.name, subtitle], "\n"),
     hasLegend,
     hasAllNumbers: showAllNumbers.isOn(),
-    focus: selection ? null : focus,
     selection,
-    journey:
-      highlight === null || path === null
-        ? null
-        : { name: journeyName(design, highlight.journeyId), isWrite: highlight.isWrite, path },
+    journey: shown && (shown.path ? { ...shown, name: journeyName(design, shown.journeyId), path: shown.path } : null),
     logos: shownLogos(),
     withSource: selection === null,
     isSketch: !shouldShowMetrics(state),
   });
 }
 
-function renderSession(session: Session, sequence: JourneySequence | null, selection: Design | null): string {
-  const highlight = uiStore(session).get(journeyHighlightSlice);
-  return renderDiagramSvg(
-    session.store.getState(),
-    highlight,
-    preferences.getState().image,
-    uiStore(session).get(focusSlice),
-    sequence,
-    selection,
-  );
+function renderSession(session: Session, subject: ImageSubject): string {
+  return renderDiagramSvg(session.store.getState(), preferences.getState().image, subject);
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

@@ -1,8 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/core/compile/trace-routing.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, recordName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
@@ -25,16 +26,17 @@ export function openSequence(session: Session): JourneySequence | null {
   return uiStore(session).get(isSequenceOpenSlice) ? selectedSequence(session) : null;
 }
 
-export function exportFileName(session: Session, sequence: JourneySequence | null, extension: string): string {
-  const design = session.getDesign();
-  return fileName(
-    sequence === null ? design.name : `${design.name} ${journeyName(design, sequence.journey)}`,
-    extension,
-  );
+export function exportFileName(
+  diagram: Design,
+  sequence: JourneySequence | null | undefined,
+  extension: string,
+): string {
+  const subject = sequence ? journeyName(diagram, sequence.journey) : diagram.shown && recordName(diagram.shown.view);
+  return fileName(joinNonEmpty([diagram.name, subject], " "), extension);
 }
 
 export function downloadMermaidSequence(session: Session, sequence: JourneySequence): string {
   const text = writeMermaidSequence(session.getDesign(), sequence);
-  download(exportFileName(session, sequence, "mmd"), text, "application/octet-stream");
+  download(exportFileName(session.getDesign(), sequence, "mmd"), text, "application/octet-stream");
   return "";
 }

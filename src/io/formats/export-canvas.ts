@@ -3,6 +3,7 @@ import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import { palettes, swatchOf } from "#src/core/appearance/palette.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
 import { attachedItemId } from "#src/core/design/annotations.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { without } from "#src/core/design/commands/command-result.ts";
@@ -13,6 +14,7 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type StyledItem, styleValueOf } from "#src/core/design/style/item-style.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { definedFields, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -70,12 +72,16 @@ export function buildExportCanvas(input: ExportInput) {
   const placed = [...scene.containers.map(({ id, box }) => [id, box] as const), ...scene.nodeBoxes];
   const shapes = placed.flatMap(([id, box]) => {
     const outlineNode = byId.get(id);
-    return outlineNode === undefined ? [] : [toNodeShape(outlineNode, box, subtitleOf(outlineNode.node))];
+    if (outlineNode === undefined) return [];
+    const outside = outsideEndsOf(design).get(id);
+    const details = joinNonEmpty([subtitleOf(outlineNode.node), outside && `+${outside.length} outside`], ", ");
+    return toNodeShape(outlineNode, box, details);
   });
 
   const routes = routeScene(scene, catalog);
   const steps = edgeStepNumbers(input.design, catalog);
-  const arrows = edges.map(({ key, edge, source, target, strokeStyle }): ExportArrow => {
+  const shownEdges = edges.filter(({ edge }) => visiblePart(design).edges.has(edge.id));
+  const arrows = shownEdges.map(({ key, edge, source, target, strokeStyle }): ExportArrow => {
     const exportedStep = steps.has(edge.id) ? `(${steps.get(edge.id)})` : undefined;
     const details = appearance.drawnEdge({ ...edge, name: "" }, 1, true).label?.text ?? "";
     const { label, record } = addDetails(edge.name ?? "", details, { ...edge, exportedStep });

@@ -10,6 +10,8 @@ export interface ExportInput {
   readonly design: Design;
   /** Null if the design can't be analyzed. */
   readonly report: AnalysisReport | null;
+  /** The pages of a draw.io file. Defaults to the main diagram and every view. */
+  readonly diagrams?: readonly Design[] | undefined;
   readonly table?: TableName;
   /** Leaves auto-sized instance counts out of the formats that need no report. Defaults to false. */
   readonly omitsAutoSizes?: boolean;

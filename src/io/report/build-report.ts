@@ -4,7 +4,7 @@ import { type Block, type Blocks, heading, type ReportDocument } from "./documen
 import { estimateHeight } from "./estimate-height.ts";
 import { textArea } from "./page-layout.ts";
 import type { ReportContext, RowLimit } from "./report-context.ts";
-import { buildDiagramSegments, buildStressDiagrams } from "./report-diagram.ts";
+import { buildDiagramSegments, buildStressDiagrams, buildViewFigures } from "./report-diagram.ts";
 import { assumptionAppendix, componentAppendix, latencyAppendix, methodologyAppendix } from "./sections/appendix.ts";
 import { assumptionSection } from "./sections/assumptions.ts";
 import { availabilitySection } from "./sections/availability.ts";
@@ -49,12 +49,13 @@ const rowFractions = [1, 0.7, 0.55, 0.45, 0.35, 0.25];
 /** Other tables shrink before the risks go below this count. */
 const minRisks = 5;
 
-/** Builds a report of at most four pages plus a page for a large diagram, or the full report. Omits empty sections. */
+/** Builds a report of at most four pages plus a large diagram and the views, or the full report. Omits empty sections. */
 export function buildReport(context: ReportContext, { isFull = false }: ReportOptions = {}): ReportDocument {
   const page = firstPage(context);
   // Smaller diagrams usually print with their counts.
   const isLarge = page.diagramPage.length > 0 || withoutShapes(context.design).nodes.size > 12;
   const deployment = isFull || isLarge ? deploymentSection(context, isFull ? Number.POSITIVE_INFINITY : 40) : [];
+  const laterPages = [...buildViewFigures(context), ...(isFull ? detailedSections(context) : [])];
   const layOut = (fraction: number, sequences: SequenceDetail, questionTables: QuestionDetail, risks = minRisks) => {
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);
     const [first, sections] = fillFirstPage(page, [
@@ -67,13 +68,11 @@ export function buildReport(context: ReportContext, { isFull = false }: ReportOp
     ]);
     const rest = [
       ...sections,
-      ...(isFull
-        ? detailedSections(context)
-        : [...measurementSection(context, limit(6)), ...scopeSection(context, limit)]),
+      ...(isFull ? [] : [...measurementSection(context, limit(6)), ...scopeSection(context, limit)]),
     ];
     const firstHeight = page.diagramPage.length > 0 ? textArea.height : estimateHeight(first);
     const fits = isFull || firstHeight + estimateHeight(rest) <= maxHeight;
-    return { fits, document: toDocument(context, [...first, ...page.diagramPage, ...rest]) };
+    return { fits, document: toDocument(context, [...first, ...page.diagramPage, ...rest, ...laterPages]) };
   };
   if (isFull) return layOut(2, "all", "full").document;
   for (const fraction of rowFractions) {

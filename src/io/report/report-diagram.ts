@@ -1,8 +1,11 @@
 import { colorProperties } from "#src/core/appearance/palette.ts";
+import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { canvasItemCount } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
@@ -10,8 +13,10 @@ import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { renderSvg } from "../svg/render-svg.ts";
-import type { ReportDiagram } from "./document.ts";
+import { viewTitle } from "../svg/view-labels.ts";
+import { type Blocks, heading, type ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";
+import { textArea } from "./page-layout.ts";
 import { DiagramPrinter } from "./print-diagram.ts";
 import type { ReportContext } from "./report-context.ts";
 import { themeStyle } from "./report-style.ts";
@@ -30,6 +35,19 @@ export function buildPageDiagram(context: DiagramContext, height: number): Repor
     printer.inline(height) ??
     printer.onPage("The diagram is reduced to fit one page. The full report also shows it in enlarged segments.");
   return { ...describeDiagram(context, "Diagram"), ...printed, svg: embedInSvg(printed.svg, printDesignFile(design)) };
+}
+
+/** Renders each view that has content as a titled figure, in half a page or else on a page of its own. */
+export function buildViewFigures(context: DiagramContext): Blocks {
+  return [...context.design.views.values()].flatMap((view): Blocks => {
+    const design = diagramOf(context.design, view);
+    if (canvasItemCount(visiblePart(design)) === 0) return [];
+    const name = `View: ${viewTitle(design)}`;
+    const printer = new DiagramPrinter({ ...context, design }, context.report, {});
+    const printed = printer.inline(textArea.height / 2 - 30) ?? printer.onPage();
+    const figure = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
+    return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [figure] }];
+  });
 }
 
 /** Returns no segments if the diagram is legible on one page. */
@@ -76,7 +94,7 @@ function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiag
   return {
     name,
     flowchart: flowchart ?? "",
-    alt: `${design.name}, ${withoutShapes(design).nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
+    alt: `${design.name}, ${withoutShapes(visiblePart(design)).nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };
 }
 

@@ -15,6 +15,7 @@ import { drawRiskIcon } from "./draw-card.ts";
 import { drawBars } from "./draw-card-metrics.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { num, svgRect } from "./svg-text.ts";
+import { drawOutsideCount, outsideLabel } from "./view-labels.ts";
 
 /** The parts of a diagram that a legend explains. */
 export interface LegendSubjects {
@@ -22,6 +23,7 @@ export interface LegendSubjects {
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];
   readonly edges: readonly DrawnEdge[];
+  readonly hasOutsideCounts: boolean;
   /** Null if no journey is highlighted. */
   readonly journeyName: string | null;
 }
@@ -72,7 +74,7 @@ function meaningfulStrokes(edges: readonly DrawnEdge[]): readonly string[] {
 
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
 export function legendEntries(
-  { level, cards, containers, edges, journeyName }: LegendSubjects,
+  { level, cards, containers, edges, journeyName, hasOutsideCounts }: LegendSubjects,
   palette: DiagramPalette,
   backdrop: DiagramPalette,
 ): readonly LegendEntry[] {
@@ -111,6 +113,11 @@ export function legendEntries(
       symbol: drawRiskIcon({ x: 0, y: 2 }, severity, backdrop),
       width: 16,
     })),
+    hasOutsideCounts && {
+      label: outsideLabel,
+      symbol: drawOutsideCount({ x: 0, y: 0, width: 30, height: 21 }, "n", palette),
+      width: 30,
+    },
   ];
   return entries.filter((entry) => entry !== false);
 }

@@ -1,6 +1,5 @@
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { groupStep } from "#src/core/appearance/group-appearance.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { arrowMarks } from "#src/core/appearance/marks/arrow-marks.ts";
@@ -8,6 +7,7 @@ import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
@@ -42,6 +42,7 @@ import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+import { drawOutsideCount, outsideCountBox, outsideLabel, viewTitle } from "./view-labels.ts";
 
 const size = 12.5;
 const height = 20;
@@ -69,10 +70,8 @@ export interface RenderOptions extends AppearanceOptions {
   readonly theme: keyof typeof palettes;
   /** Defaults to the theme's canvas color. */
   readonly background?: ImageBackground;
-  /** Text above the diagram. */
+  /** Text above the diagram. A view's name always follows it. */
   readonly title?: string;
-  /** Draws only this part of the design, and names it in the title. */
-  readonly focus?: FocusView | null;
   /** Draws only these items of the design, with the whole design's numbers. */
   readonly selection?: Design | null;
   /** Adds a legend of the styles that the diagram uses. */
@@ -105,10 +104,11 @@ export function renderSvg(
 ): string {
   const drawn = drawDiagram(design, catalog, report, options);
   const { backdrop } = drawn;
-  const legend = options.hasLegend === true ? drawn.legend : [];
+  const legend = drawn.legend.filter(({ label }) => options.hasLegend || label === outsideLabel);
+  const title = joinNonEmpty([options.title, design.shown && !options.selection && viewTitle(design)], "\n");
   // Lines and labels can extend into the margin. A negative size still gives the right sides.
   const content = boundingBoxOf([drawn.bounds, expandBox(drawn.extent, -margin + 4)]);
-  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, titleOf(options), legend, backdrop);
+  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, title, legend, backdrop);
   const view = {
     x: bounds.x - margin,
     y: bounds.y - margin,
@@ -118,7 +118,7 @@ export function renderSvg(
   const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
   const background = options.background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`;
   const svg = joinNonEmpty([svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"], "\n");
-  return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+  return `${options.withSource ? embedInSvg(svg, printDesignFile(design.shown?.main ?? design)) : svg}\n`;
 }
 
 /** Positions are in canvas units. */
@@ -148,10 +148,7 @@ export function drawDiagram(
   const level = isOverview ? "small" : detailLevelAt(zoom);
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
-  const arranged =
-    options.selection ??
-    options.focus?.design ??
-    (options.isExpanded === true ? withAllExpanded(design, isContainer) : design);
+  const arranged = options.selection ?? (options.isExpanded === true ? withAllExpanded(design, isContainer) : design);
   const scene = sceneOf(
     isOverview ? { ...arranged, annotations: new Map() } : withLiveTables(arranged, catalog, design),
     isContainer,
@@ -193,7 +190,14 @@ export function drawDiagram(
     cards.map(({ node, card, step }) => [node.id, cardDecorations(card, step !== undefined, level)]),
   );
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
-  const decorationBounds = cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id)));
+  const outsideCounts = cards.flatMap(({ node, box }) => {
+    const count = outsideEndsOf(scene.design).get(node.id)?.length;
+    return count ? { ...outsideCountBox(box, textScale), count } : [];
+  });
+  const decorationBounds = [
+    ...cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id))),
+    ...outsideCounts,
+  ];
   const obstacles = [
     ...scene.nodeBoxes.values(),
     ...decorationBounds,
@@ -230,6 +234,7 @@ export function drawDiagram(
     cards: cards.filter(({ node }) => !isShape(node)),
     containers,
     edges,
+    hasOutsideCounts: outsideCounts.length > 0,
     journeyName: journey?.name ?? null,
   };
   const drawLayer = (layer: number): readonly string[] =>
@@ -246,6 +251,7 @@ export function drawDiagram(
     ...drawLayer(layers.image),
     ...below,
     ...nodeElements,
+    ...outsideCounts.map((box) => drawOutsideCount(box, box.count, palette)),
     ...above,
     ...drawLayer(layers.note),
   ];
@@ -265,11 +271,6 @@ export function drawDiagram(
     ),
     omittedLabels,
   };
-}
-
-/** A focus always has a title, so that readers don't take the image for the whole design. */
-function titleOf({ title = "", focus }: RenderOptions): string {
-  return focus ? `${title}\nFocus: ${focus.subject}, ${focus.extent}` : title;
 }
 
 function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDetailLevel): CardDecorations {

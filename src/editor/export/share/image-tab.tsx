@@ -1,23 +1,24 @@
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { mainViewName } from "#src/core/design/views/view.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { preferences, setImagePreferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDiagram, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { cropToSelection } from "../crop-to-selection.ts";
-import { copyForGitHub, copyPng, downloadPng, downloadSvg, printDiagram } from "../export-files.ts";
+import { copyForGitHub, copyPng, downloadPng, downloadSvg, type ImageSubject, printDiagram } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
+import { useViewChoice } from "./use-view-choice.tsx";
 
 const views = [
   { value: "diagram", label: "Diagram" },
@@ -28,35 +29,37 @@ const backgrounds = imageBackgrounds.map((value) => ({ value, label: capitalize(
 
 export function ImageTab() {
   const session = useSessionCommands();
-  const design = useDesign();
+  const open = useDiagram();
+  const [diagrams, viewField] = useViewChoice();
   const image = useStore(preferences, (state) => state.image);
   const highlight = useUi(journeyHighlightSlice);
-  const focus = useUi(focusSlice);
   const hasMetrics = useSession(shouldShowMetrics);
   const hasAllNumbers = useToggleValue(showAllNumbers);
   const [view, setView] = useState(useUi(isSequenceOpenSlice) ? "sequence" : "diagram");
   const selected = useSession(() => selectedSequence(session));
   const sequence = view === "sequence" ? selected : null;
   const selectedIds = useSession((state) => state.selectedNodes);
-  const cropped = useMemo(() => cropToSelection(focus?.design ?? design, selectedIds), [focus, design, selectedIds]);
+  const cropped = useMemo(() => cropToSelection(open, selectedIds), [open, selectedIds]);
   const [isSelectionOnly, setIsSelectionOnly] = useState(false);
-  const selection = isSelectionOnly && sequence === null ? cropped : null;
+  const [diagram = open, ...others] = sequence ? [] : diagrams;
+  const isAll = others.length > 0;
+  const isOpen = diagram === open && !isAll;
+  const canCrop = isOpen && sequence === null && cropped !== null;
+  const selection = isSelectionOnly && canCrop ? cropped : null;
+  const subject: ImageSubject = isOpen
+    ? { diagram, highlight, sequence, selection }
+    : { diagram, subtitle: isAll ? mainViewName : "" };
+  const subjects = [subject, ...others.map((other) => ({ diagram: other }))];
+  const note = isAll
+    ? "The PDF has one view per page. Images come in a ZIP file, and each embeds the whole design."
+    : "PNG and SVG files embed the whole design, so you can import them. Copied images don't.";
   return (
     <>
-      {selected !== null && (
-        <div className={styles["options"]}>
-          <SegmentedControl label="View" value={view} options={views} onChange={setView} />
-        </div>
-      )}
-      <DiagramPreview
-        key={String(hasAllNumbers)}
-        design={design}
-        image={image}
-        highlight={highlight}
-        focus={focus}
-        sequence={sequence}
-        selection={selection}
-      />
+      <div className={styles["options"]}>
+        {selected !== null && <SegmentedControl label="View" value={view} options={views} onChange={setView} />}
+        {sequence === null && viewField}
+      </div>
+      <DiagramPreview key={String(hasAllNumbers)} design={diagram} image={image} {...subject} />
       <div className={styles["imageOptions"]}>
         <div>
           <span aria-hidden="true">Theme</span>
@@ -77,9 +80,7 @@ export function ImageTab() {
           />
         </div>
         <div className={styles["switches"]}>
-          {sequence === null && cropped !== null && (
-            <SwitchField label="Selection only" checked={isSelectionOnly} onChange={setIsSelectionOnly} />
-          )}
+          {canCrop && <SwitchField label="Selection only" checked={isSelectionOnly} onChange={setIsSelectionOnly} />}
           <SwitchField
             label="Title"
             checked={image.hasTitle}
@@ -105,20 +106,16 @@ export function ImageTab() {
         </div>
       </div>
       <ShareButtons
-        note={
-          selection
-            ? "An image of a selection doesn't embed the design."
-            : "PNG and SVG files embed the whole design, so you can import them. Copied images don't."
-        }
+        note={selection ? "An image of a selection doesn't embed the design." : note}
         handlers={{
           ...(sequence !== null && {
             "Copy Mermaid": () => copyForGitHub(session, sequence),
             "Download .mmd": () => downloadMermaidSequence(session, sequence),
           }),
-          "Save as PDF": () => printDiagram(session, sequence, selection),
-          "Download SVG": () => downloadSvg(session, sequence, selection),
-          "Download PNG": () => downloadPng(session, 2, sequence, selection),
-          "Copy image": () => copyPng(session, sequence, selection),
+          "Save as PDF": () => printDiagram(session, subjects),
+          "Download SVG": () => downloadSvg(session, subjects),
+          "Download PNG": () => downloadPng(session, 2, subjects),
+          ...(!isAll && { "Copy image": () => copyPng(session, subject) }),
         }}
       />
     </>

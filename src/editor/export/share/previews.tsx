@@ -1,58 +1,46 @@
 import { useMemo } from "react";
-import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { emptyDesign } from "#src/core/design/empty-design.ts";
-import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
-import { renderDiagramSvg } from "../export-files.ts";
+import { type ImageSubject, renderDiagramSvg } from "../export-files.ts";
 import styles from "./share.module.css";
 
 /** Larger diagrams are unreadable at preview size, and rendering them would delay the dialog. */
 const maxPreviewNodes = 150;
 
-interface DiagramPreviewProps {
+interface DiagramPreviewProps extends Omit<ImageSubject, "diagram"> {
+  /** The design, or one of its views. */
   readonly design: Design;
   readonly image?: ImagePreferences;
-  readonly highlight?: JourneyHighlight | null;
-  readonly focus?: FocusView | null;
-  readonly sequence?: JourneySequence | null;
-  readonly selection?: Design | null;
   readonly withVerdict?: boolean;
 }
 
 export function DiagramPreview(props: DiagramPreviewProps) {
   const {
-    design,
+    design: diagram,
     image = defaultImagePreferences,
-    highlight = null,
-    focus = null,
-    sequence = null,
-    selection = null,
-    withVerdict = false,
+    subtitle,
+    highlight,
+    sequence,
+    selection,
+    withVerdict,
   } = props;
+  const design = diagram.shown?.main ?? diagram;
   const report = useReport();
-  const visibility = useSession((state) => state.metricsVisibility);
-  const { size } = (selection ?? focus?.design ?? design).nodes;
-  const canPreview = sequence !== null || size <= maxPreviewNodes;
+  const metricsVisibility = useSession((state) => state.metricsVisibility);
+  const { size } = (selection ?? visiblePart(diagram)).nodes;
+  const canPreview = Boolean(sequence) || size <= maxPreviewNodes;
   const url = useSvgUrl(
-    useMemo(
-      () =>
-        renderDiagramSvg(
-          { design: canPreview ? design : emptyDesign(), report, metricsVisibility: visibility },
-          highlight,
-          image,
-          canPreview ? focus : null,
-          sequence,
-          canPreview ? selection : null,
-        ),
-      [design, canPreview, report, visibility, highlight, image, focus, sequence, selection],
-    ),
+    useMemo(() => {
+      const subject = { diagram, ...definedFields({ subtitle, highlight, sequence, selection }) };
+      return canPreview ? renderDiagramSvg({ design, report, metricsVisibility }, image, subject) : "";
+    }, [design, diagram, canPreview, report, metricsVisibility, subtitle, highlight, image, sequence, selection]),
   );
   return (
     <figure
@@ -66,7 +54,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
         </figcaption>
       )}
       {canPreview ? (
-        url !== undefined && <img src={url} alt={sequence === null ? "Diagram preview" : "Sequence preview"} />
+        url !== undefined && <img src={url} alt={sequence ? "Sequence preview" : "Diagram preview"} />
       ) : (
         <p>The export includes all {size} components. The diagram is too large to preview.</p>
       )}

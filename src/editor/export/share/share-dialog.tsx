@@ -19,6 +19,7 @@ import { LinkTab } from "./link-tab.tsx";
 import { ReportTab } from "./report-tab.tsx";
 import styles from "./share.module.css";
 import { copyHandler, type ShareHandler } from "./share-buttons.tsx";
+import { allViews, useViewChoice } from "./use-view-choice.tsx";
 
 const tools = formats.map(({ extension, title }) => ({ value: extension, label: title }));
 const tables = tableNames.map((name) => ({ value: name, label: capitalize(name) }));
@@ -29,6 +30,7 @@ const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler
 
 function ToolsTab() {
   const design = useDesign();
+  const [diagrams, viewField] = useViewChoice(allViews);
   const report = useReport();
   const omitsAutoSizes = useSession((state) => state.redaction !== null);
   const [extension, setExtension] = useState(formats[0].extension);
@@ -39,18 +41,19 @@ function ToolsTab() {
     let isCurrent = true;
     const show = (text: string | null, note: string) =>
       isCurrent && setOutput({ text, note, extension: format.extension });
-    format.write({ design, report, table, omitsAutoSizes }).then(
+    format.write({ design, diagrams, report, table, omitsAutoSizes }).then(
       (text) => show(text, text === null ? `This format requires ${format.needs}.` : `Not exported: ${format.loses}`),
       (error: unknown) => show(null, describeExportError(error)),
     );
     return () => {
       isCurrent = false;
     };
-  }, [format, design, report, table, omitsAutoSizes]);
+  }, [format, design, diagrams, report, table, omitsAutoSizes]);
   return (
     <>
       <div className={styles["options"]}>
         <SegmentedControl label="Tool" value={extension} options={tools} onChange={setExtension} />
+        {extension === "drawio" && viewField}
         {extension === "csv" && <SegmentedControl label="Table" value={table} options={tables} onChange={setTable} />}
       </div>
       <p>{format.preserves}</p>

@@ -1,8 +1,11 @@
 import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
+import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
+import { allDiagrams } from "../../all-diagrams.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
+import { diagramName } from "../../svg/view-labels.ts";
 import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
 import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape, fillOf, inkOf } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
@@ -50,16 +53,25 @@ const object = (id: string, label: string, tooltip: string, record: object, cell
  * Writes an uncompressed draw.io file. Routes are explicit, because draw.io would otherwise route connections through
  * components.
  */
-export function writeDrawio(input: ExportInput): string {
+export function writeDrawio({ design, report, diagrams = allDiagrams(design) }: ExportInput): string {
+  const pages = diagrams.map((diagram, index) => writePage({ design: diagram, report }, index));
+  return `<mxfile host="Plimsoll">${pages.join("\n")}</mxfile>\n`;
+}
+
+/** The first page's root has the data to import. A view's shapes are only a part of the design, so it has all of it. */
+function writePage(input: ExportInput, index: number): string {
+  const { shown, views, name } = input.design;
   const { shapes, arrows, rest } = buildExportCanvas(input);
   const boxes = new Map(shapes.map(({ key, box }) => [key, box]));
+  const title = views.size > 0 ? diagramName(input.design) : name;
+  const source = shown ? { design: designToValue(shown.main) } : rest;
   return [
-    `<mxfile host="Plimsoll"><diagram id="design" name="${escapeAttribute(input.design.name)}"><mxGraphModel page="0"><root>`,
-    object("0", "", "", rest, "<mxCell/>"),
+    `<diagram id="design${index || ""}" name="${escapeAttribute(title)}"><mxGraphModel page="0"><root>`,
+    index === 0 ? object("0", "", "", source, "<mxCell/>") : '<mxCell id="0"/>',
     '<mxCell id="1" parent="0"/>',
     ...shapes.map((shape) => writeShape(shape, boxes)),
     ...arrows.map((arrow) => writeArrow(arrow, boxes)),
-    "</root></mxGraphModel></diagram></mxfile>\n",
+    "</root></mxGraphModel></diagram>",
   ].join("\n");
 }
 

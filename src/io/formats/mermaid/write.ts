@@ -3,6 +3,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
@@ -34,16 +35,17 @@ export function writeMermaid(
   report: AnalysisReport | null,
   { hasMetrics = false }: FlowchartOptions = {},
 ): string | null {
-  if (design.edges.size > maxEdges) return null;
+  const visible = visiblePart(design);
+  if (visible.edges.size > maxEdges) return null;
   const index = indexReports(report);
   const { labelNode, labelEdge } = createExportLabeler(design, catalog, report);
   const ids = new Map([...design.nodes.keys()].map((id, position) => [id, `n${position}`]));
   const kindOf = (id: string): ComponentKind | undefined => kindOfNode(design, catalog, id);
   const lines = ["flowchart LR", `  ${exportComment}`];
   const idsByKind = new Map<string, string[]>();
-  const roots = [...design.nodes.values()].filter(({ parent }) => parent === undefined);
+  const roots = [...visible.nodes.values()].filter(({ parent }) => parent === undefined);
   const childrenIfGroup = ({ id }: DesignNode): readonly DesignNode[] | null =>
-    kindOf(id)?.isContainer === true ? childrenOf(design, id) : null;
+    kindOf(id)?.isContainer === true ? childrenOf(visible, id) : null;
   for (const { item: node, depth, type } of walkTree(roots, childrenIfGroup)) {
     const indent = "  ".repeat(depth + 1);
     const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), labelName(node)];
@@ -56,7 +58,7 @@ export function writeMermaid(
     const [open, close] = node.shape === undefined ? shapeOf(kind) : plainShapes[node.shape];
     lines.push(`${indent}${id}${open}${formatLabel(name, details)}${close}`);
   }
-  for (const edge of design.edges.values()) {
+  for (const edge of visible.edges.values()) {
     const { name = "" } = edge;
     const { strokeStyle, details: conditions } = labelEdge(edge);
     const calls = hasMetrics ? (index.edges.get(edge.id)?.callsPerSecond ?? 0) : 0;

@@ -1,0 +1,35 @@
+import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { type Box, bottomOf, centerOf, rightOf } from "#src/core/design/geometry/box.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { mainViewName, visiblePart } from "#src/core/design/views/view.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { baselineAt, svgRect, svgText } from "./svg-text.ts";
+
+export const diagramName = ({ shown }: Design): string => (shown ? recordName(shown.view) : mainViewName);
+
+const componentCount = ({ nodes }: Design): number => [...nodes.values()].filter((node) => !isGroup(node)).length;
+
+/** Such as "Purchase, 7 of 29 components", so that readers don't take a view for the whole design. */
+export function viewTitle(diagram: Design): string {
+  const shown = formatCount(componentCount(visiblePart(diagram)));
+  return `${diagramName(diagram)}, ${shown} of ${formatQuantity(componentCount(diagram), "component")}`;
+}
+
+export const outsideLabel = "Connections that lead outside this view";
+
+/** The count straddles the card's bottom right corner. */
+export function outsideCountBox(card: Box, scale: number): Box {
+  return { x: rightOf(card) - 18, y: bottomOf(card) - 7, width: 30 * scale, height: 18 * scale };
+}
+
+export function drawOutsideCount(box: Box, count: number | "n", { panel, edge, muted }: DiagramPalette): string {
+  const { x, y } = centerOf(box);
+  const size = box.height / 1.5;
+  return (
+    svgRect(box, box.height / 2, `fill="${panel}" stroke="${edge}"`) +
+    svgText(x, baselineAt(y, size), `+${count}`, { size, ink: muted, align: "middle" })
+  );
+}
