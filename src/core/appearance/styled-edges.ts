@@ -31,7 +31,7 @@ export function styledEdges(design: Design, catalog: Catalog, whole = design): r
   } = collapsedViewOf(design);
   const numbers = edgeStepNumbers(whole, catalog);
   return Array.from(edges.values(), (edge) => ({
-    style: drawnStyleOf(design, catalog, edge.id),
+    style: drawnStyleOf(design.shown?.main ?? design, catalog, edge.id),
     isNumbered: (merged.get(edge.id) ?? [edge]).some(({ id }) => numbers.has(id)),
     shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
     ...edge,

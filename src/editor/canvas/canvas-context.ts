@@ -29,10 +29,10 @@ export function useCanvas<Selected>(selector: (state: CanvasState) => Selected):
 
 /** Returns the selected edge if it's the only selected item. */
 export function getSelectedEdge({
-  design,
+  diagram,
   selectedNodes,
   selectedEdges,
-}: Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">): DesignEdge | null {
+}: Pick<SessionState, "diagram" | "selectedNodes" | "selectedEdges">): DesignEdge | null {
   const [only] = selectedEdges;
-  return selectedNodes.size === 0 && selectedEdges.size === 1 ? (design.edges.get(only ?? "") ?? null) : null;
+  return selectedNodes.size === 0 && selectedEdges.size === 1 ? (diagram.edges.get(only ?? "") ?? null) : null;
 }

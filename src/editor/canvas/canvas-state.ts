@@ -25,7 +25,7 @@ export interface PendingConnection {
 /** An open context menu, with its position in client pixels and the item that it applies to. */
 export interface OpenMenu {
   readonly point: Position;
-  readonly on: { readonly type: "node" | "edge"; readonly id: string } | { readonly type: "canvas" };
+  readonly on: { readonly type: "node" | "edge"; readonly id: string } | { readonly type: "canvas" | "view" };
 }
 
 /** State of the picker that adds a node downstream of `from`. */

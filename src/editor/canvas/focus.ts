@@ -25,12 +25,12 @@ export function focusItem(id: string): void {
 
 /** Moves keyboard focus from an original to its newly selected duplicate. Returns an unsubscribe function. */
 export function focusDuplicates({ store }: Pick<Session, "store">): () => void {
-  let previousDesign = store.getState().design;
-  return store.subscribe(({ design, selectedNodes }, before) => {
+  let previousDesign = store.getState().diagram;
+  return store.subscribe(({ diagram, selectedNodes }, before) => {
     if (selectedNodes === before.selectedNodes) return;
     const [first] = selectedNodes;
     const isNew = first !== undefined && !previousDesign.nodes.has(first) && !previousDesign.annotations.has(first);
-    previousDesign = design;
+    previousDesign = diagram;
     if (!isNew) return;
     requestAnimationFrame(() => {
       const { activeElement } = document;

@@ -6,7 +6,7 @@ import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { openTableSource } from "#src/editor/shared/data-model/show-table.ts";
-import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -49,10 +49,10 @@ export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX
 }
 
 function ItemInspector({ design, id }: { readonly design: Design; readonly id: string }): JSX.Element | null {
+  const annotation = useSession(({ diagram }) => diagram.annotations.get(id));
   const node = design.nodes.get(id);
   const kind = catalog.get(node?.kind ?? "");
   if (node && kind) return <NodeInspector design={design} node={node} kind={kind} />;
-  const annotation = design.annotations.get(id);
   if (annotation !== undefined) return <AnnotationInspector annotation={annotation} />;
   const edge = design.edges.get(id);
   return edge === undefined ? null : <EdgeInspector design={design} edge={edge} />;

@@ -48,6 +48,8 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
           <ActionButton id="delete" icon={<Trash2 size={14} />}>
             Delete
           </ActionButton>
+          <ActionButton id="remove-from-view" />
+          <ActionButton id="delete-from-design" />
         </div>
       </div>
       {kind === undefined || kind.form.length === 0 ? (

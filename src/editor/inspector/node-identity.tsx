@@ -7,6 +7,7 @@ import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
+import { allAnnotations } from "#src/core/design/views/view.ts";
 import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
 import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
@@ -118,7 +119,7 @@ export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
   const saveReason = (reason: string): string | null =>
     session.run(`Edit rationale for ${recordName(node)}`, setReason, { id: node.id, reason });
-  const note = [...design.annotations.values()].find(({ pinnedTo, text }) => pinnedTo === node.id && text)?.text;
+  const note = allAnnotations(design).find(({ pinnedTo, text }) => pinnedTo === node.id && text)?.text;
   return (
     <InspectorGroup title="Rationale" summary={node.reason || "Not set"}>
       <TextField

@@ -10,7 +10,7 @@ import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
 import { isExpandable, toggleExpanded, useIsExpanded } from "#src/editor/shared/shard-view.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDiagram, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { ClientJourneys } from "./client-journeys.tsx";
 import { HostingField, OverrideNotice, ProductField } from "./deployment-fields.tsx";
 import styles from "./inspector.module.css";
@@ -159,7 +159,8 @@ function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Eleme
 function Contents({ design, node }: Pick<NodeInputsProps, "design" | "node">): JSX.Element {
   const children = childrenOf(design, node.id);
   const nestedCount = descendantsOf(design, node.id).length - children.length;
-  const displayed = useUi(unsavedGroupsSlice)?.(design) ?? design;
+  const diagram = useDiagram();
+  const displayed = useUi(unsavedGroupsSlice)?.(diagram) ?? diagram;
   const isCollapsed = displayed.nodes.get(node.id)?.collapsed === true;
   const toggle = useAction(isCollapsed ? "expand-group" : "collapse-group")?.action;
   const toggleButton = toggle && (

@@ -1,19 +1,26 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
+import { withMembers } from "#src/core/appearance/views/view-members.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { joiningJourney } from "#src/core/editing/journeys/toggle-connection.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
-import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
+import { type PlanContext, planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 /** The result that the quick add text would produce. */
 export interface QuickAddPreview {
   readonly parsed: ParsedText;
   readonly plan: TextPlan;
+  /** The design that the plan applies to. In a view, it also shows the hidden components that the text names. */
+  readonly base: Design;
   /** The design after the text is applied and traffic is inferred. */
   readonly after: Design;
 }
@@ -21,22 +28,38 @@ export interface QuickAddPreview {
 /** Returns null if the text is blank. New connections join the journey with `journeyId`. */
 export function previewQuickAdd(
   text: string,
-  design: Design,
+  diagram: Design,
   selected: ReadonlySet<string>,
   area: PlacementArea | undefined,
   parse: typeof parseTextSyntax = parseTextSyntax,
   journeyId: string | null = null,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
-  const parsed = parse(text, design);
-  const plan = planText(parsed, { ...area, design, selected });
+  const parsed = parse(text, diagram);
+  const { base, plan } = planInView(parsed, { ...area, design: diagram, selected });
   const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
-  const result = command(design, { records: plan.drawn, kinds: kindDirectory });
-  if (!result.ok || plan.isEmpty) return { parsed, plan, after: design };
-  const after = finishEdit(design, result.value);
-  const guesses = describeGuesses(design, after);
+  const result = command(base, { records: plan.drawn, kinds: kindDirectory });
+  if (!result.ok || plan.isEmpty) return { parsed, base, plan, after: base };
+  const after = finishEdit(base, result.value);
+  const guesses = describeGuesses(base, after);
   const summary = guesses.length === 0 ? plan.summary : `${plan.summary}. Assumes ${guesses.join(", ")}`;
-  return { parsed, plan: plan.summary === "" ? plan : { ...plan, summary }, after };
+  return { parsed, base, plan: plan.summary === "" ? plan : { ...plan, summary }, after };
+}
+
+function planInView(parsed: ParsedText, context: PlanContext): Pick<QuickAddPreview, "base" | "plan"> {
+  const { design } = context;
+  const { shown } = design;
+  const plan = planText(parsed, context);
+  const hidden = unique(plan.mentions.map(({ node }) => node)).filter((id) => shown?.hidden.has(id));
+  if (shown === undefined || hidden.length === 0) return { base: design, plan };
+  const base = diagramOf(shown.main, withMembers(withDiagramLayout(shown.main, shown.view, design), hidden));
+  // Plan again, so that new components go next to those that now have a position.
+  const replanned = planText(parsed, { ...context, design: base });
+  const label = `Add ${summarizeNames(nodeNames(base, hidden))} to view`;
+  return {
+    base,
+    plan: replanned.isEmpty ? { ...replanned, isEmpty: false, summary: label, undoLabel: label } : replanned,
+  };
 }
 
 /** The footer has one line, so it lists at most this many component types. */

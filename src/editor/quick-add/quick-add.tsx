@@ -22,7 +22,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
   useAction,
-  useDesign,
+  useDiagram,
   useIsReadOnly,
   useRegisteredActions,
   useSession,
@@ -65,14 +65,14 @@ function QuickAddInput() {
   const history = useQuickAddHistory();
   /** The last component added. If nothing is selected, text that starts with an arrow connects from it. */
   const lastAdded = useRef<ReadonlySet<string>>(new Set());
-  const design = useDesign();
+  const design = useDiagram();
   const hasTextPane = useAction("toggle-text") !== null;
   const selected = useSession((state) => state.selectedNodes);
   // Memoized so that the start position on an empty canvas stays fixed while the viewport follows the preview.
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
   const area = useMemo(() => uiStore(session).get(placementAreaSlice)?.(), [session, isOpen, design]);
   const parse = useTextParser(draft);
-  const journeyId = useUi(selectedJourneySlice);
+  const journeyId = useUi(selectedJourneySlice) ?? design.shown?.view.journey ?? null;
   const preview = useMemo(() => {
     const start = selected.size > 0 ? selected : lastAdded.current;
     return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse, journeyId) : null;
@@ -127,7 +127,13 @@ function QuickAddInput() {
     if (isEmpty || error !== null) return;
     const before = session.getDesign();
     const command = inSelectedJourney(session, upsertWithWording(draft), true);
-    if (!session.runOrNotify(undoLabel, command, { records: drawn, kinds: kindDirectory })) return;
+    if (
+      !session.runOrNotify(undoLabel, (_, args) => command(preview.base, args), {
+        records: drawn,
+        kinds: kindDirectory,
+      })
+    )
+      return;
     offerToUseNewEdge(session, before);
     const last = mentions.at(-1)?.node;
     lastAdded.current = new Set(last === undefined ? [] : [last]);

@@ -32,7 +32,7 @@ import type { InsertionPoint, Session, SessionState } from "./session.ts";
 interface ClipboardOptions
   extends Pick<Session, "runOrNotify" | "select" | "notify">,
     Pick<EditController, "runInOperation"> {
-  readonly current: () => Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">;
+  readonly current: () => Pick<SessionState, "diagram" | "selectedNodes" | "selectedEdges">;
   readonly kinds: KindDirectory;
   readonly layOut: () => void;
   /** Opens a design as a new design. Undefined if the host doesn't support that. */
@@ -52,34 +52,34 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
   let lastPaste = { text: "", place: "", times: 0 };
   let insertCount = 0;
 
-  const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(current().design, prefix, reserved);
+  const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(current().diagram, prefix, reserved);
 
   function itemsToCopy(): readonly string[] {
-    const { design, selectedNodes } = current();
-    return withFrameContents(design, selectedNodes, kinds.isContainer);
+    const { diagram, selectedNodes } = current();
+    return withFrameContents(diagram, selectedNodes, kinds.isContainer);
   }
 
   /** Returns the offset of a copy from its original. */
   function copyOffset(fragment: Fragment, shift: number): Position {
     const offset = { x: shift, y: shift };
     if (!fragment.annotations.some(({ type }) => type === "frame")) return offset;
-    const existing = [...itemBoxesOf(current().design, kinds.isContainer).values()];
+    const existing = [...itemBoxesOf(current().diagram, kinds.isContainer).values()];
     return offsetForFrames(positionFragment(fragment, kinds).frames, existing, offset);
   }
 
   function removeUnlocked(itemIds: readonly string[]): void {
-    const { design, selectedEdges } = current();
-    const undeletable = undeletableItems(design);
+    const { diagram, selectedEdges } = current();
+    const undeletable = undeletableItems(diagram);
     const ids = [...itemIds.filter((id) => !undeletable.has(id)), ...selectedEdges];
     if (itemIds.some((id) => undeletable.has(id)))
       notify("info", "Locked items and their groups weren't deleted. Press Ctrl+Shift+L to unlock an item.");
-    if (ids.length > 0) runOrNotify(`Delete ${describeItems(design, ids)}`, removeItems, { ids });
+    if (ids.length > 0) runOrNotify(`Delete ${describeItems(diagram, ids)}`, removeItems, { ids });
   }
 
   /** Selects the top-level items among those that were added. */
   function selectNew(before: Design): void {
     select(
-      outermostNewIds(before, current().design, ({ parent }) => parent),
+      outermostNewIds(before, current().diagram, ({ parent }) => parent),
       [],
     );
   }
@@ -92,7 +92,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     shift: Position,
     command = pasteFragment,
   ): boolean {
-    const before = current().design;
+    const before = current().diagram;
     const { placed, middle } = positionFragment(fragment, kinds);
     const container = target?.container ?? null;
     const origin = (container === null ? null : absolutePosition(before, container)) ?? { x: 0, y: 0 };
@@ -109,7 +109,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
 
   /** Replaces an empty design with a complete pasted design. */
   function pasteWholeDesign(whole: Design): boolean {
-    const { name } = current().design;
+    const { name } = current().diagram;
     const taken = { ...whole, name: name === defaultDesignName ? whole.name : name };
     if (!runOrNotify(`Paste ${whole.name}`, replaceDesign, taken)) return false;
     options.layOut();
@@ -126,7 +126,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
 
   /** Notifies the user of pasted journeys and scenarios, which change the results but don't appear on the canvas. */
   function reportAdded(before: Design): void {
-    const { journeys, scenarios } = current().design;
+    const { journeys, scenarios } = current().diagram;
     const added = [
       { count: journeys.size - before.journeys.size, noun: "journey" },
       { count: scenarios.size - before.scenarios.size, noun: "scenario" },
@@ -136,10 +136,10 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
 
   return {
     copySelection() {
-      const { design, selectedNodes } = current();
+      const { diagram, selectedNodes } = current();
       if (selectedNodes.size === 0) return null;
-      const fragment = copyFragment(withLiveTables(design, catalog), itemsToCopy());
-      return printFragment(withDerivedRates(design, withDependents(design, fragment)));
+      const fragment = copyFragment(withLiveTables(diagram, catalog), itemsToCopy());
+      return printFragment(withDerivedRates(diagram, withDependents(diagram, fragment)));
     },
     paste(text, target, fallbackAction) {
       const parsed = readFragment(text, kinds);
@@ -150,7 +150,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
         return false;
       }
       const { whole, ...copied } = parsed.value;
-      const before = current().design;
+      const before = current().diagram;
       if (whole !== undefined && isBlankDesign(before)) return pasteWholeDesign(whole);
       const rated = withRatesFor(before, whole === undefined ? copied : withDerivedRates(whole, copied));
       const fragment = { ...rated, annotations: rated.annotations.map((item) => withSourceIn(before, item, whole)) };
@@ -170,12 +170,12 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       return true;
     },
     addFromText(parsedText, area, wording = "") {
-      const { design, selectedNodes: selected } = current();
+      const { diagram, selectedNodes: selected } = current();
       const maxNodes = limits.nodes;
       const isWholeDesign =
-        design.nodes.size + design.annotations.size === 0 &&
+        diagram.nodes.size + diagram.annotations.size === 0 &&
         (parsedText.nodes.length > 1 || parsedText.declarations !== undefined);
-      const plan = planText(parsedText, { ...area, design, selected, maxNodes, isWholeDesign });
+      const plan = planText(parsedText, { ...area, design: diagram, selected, maxNodes, isWholeDesign });
       if (plan.error !== null) notify("problem", `Can't paste as components: ${formatTextError(plan.error)}`);
       if (plan.isEmpty || plan.error !== null) return null;
       insertCount += 1;
@@ -189,20 +189,20 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
           operationId,
           plan.undoLabel,
           moveNodes,
-          placeMissing(current().design, kinds.isContainer),
+          placeMissing(current().diagram, kinds.isContainer),
         );
-      selectNew(design);
+      selectNew(diagram);
       return [plan.notice, ...plan.warnings.slice(0, 1).map(({ text }) => text)].join(" ");
     },
     duplicateSelection(move) {
-      const { design, selectedNodes } = current();
+      const { diagram, selectedNodes } = current();
       if (selectedNodes.size === 0) return;
       const ids = itemsToCopy();
-      const fragment = copyFragment(design, ids);
-      const label = `Duplicate ${describeItems(design, [...selectedNodes])}`;
+      const fragment = copyFragment(diagram, ids);
+      const label = `Duplicate ${describeItems(diagram, [...selectedNodes])}`;
       if (move === undefined) {
         if (runOrNotify(label, duplicateItems, { ids, newId, offset: copyOffset(fragment, pasteOffset) }))
-          selectNew(design);
+          selectNew(diagram);
         return;
       }
       const { middle } = positionFragment(fragment, kinds);

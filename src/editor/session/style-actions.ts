@@ -27,8 +27,8 @@ export function styleOptionTitle(key: StyleKey, option: StyleOption): string {
   return option === "grey" ? "Gray" : capitalize(option);
 }
 
-export function selectedItems({ design, selectedNodes, selectedEdges }: SessionState): readonly StyledItem[] {
-  return [...selectedNodes, ...selectedEdges].flatMap((id) => canvasItem(design, id) ?? design.edges.get(id) ?? []);
+export function selectedItems({ diagram, selectedNodes, selectedEdges }: SessionState): readonly StyledItem[] {
+  return [...selectedNodes, ...selectedEdges].flatMap((id) => canvasItem(diagram, id) ?? diagram.edges.get(id) ?? []);
 }
 
 function defaultStyleOf(item: StyledItem): Style {

@@ -24,7 +24,7 @@ export function actionEntries(
         id,
         label: action.name,
         shortcut: action.shortcuts?.[0] ?? action.browserShortcuts?.[0],
-        danger: id === "delete",
+        danger: id.startsWith("delete"),
         ...(action.isOn && { checked: action.isOn() }),
         disabledReason,
         onSelect: action.run,

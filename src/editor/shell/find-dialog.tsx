@@ -23,10 +23,12 @@ function OpenFindDialog({ design, onClose }: { readonly design: Design; readonly
   const actions = useMenuActions();
   const all = useMemo(
     () =>
-      listSearchableItems(design).map(({ id, isEdge, ...text }) => ({
+      listSearchableItems(design).map(({ id, isEdge, view, ...text }) => ({
         ...text,
-        id,
+        id: `${view?.id} ${id}`,
         onRun: () => {
+          if (view) session.openView(view);
+          if (id === view?.id) return;
           session.select(isEdge ? [] : [id], isEdge ? [id] : []);
           findById(actions, "fit-selection")?.run();
         },
@@ -43,7 +45,7 @@ function OpenFindDialog({ design, onClose }: { readonly design: Design; readonly
       onClose={onClose}
       find={find}
       label="Find"
-      placeholder="Search components, notes, and connection labels"
+      placeholder="Search components, notes, connection labels, and views"
     />
   );
 }

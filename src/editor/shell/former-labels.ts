@@ -50,6 +50,8 @@ export const formerLabels: readonly { readonly id: string; readonly synonyms: re
   { id: "zoom-natural", synonyms: ["Zoom to 100 %"] },
   { id: "wheel", synonyms: ["Wheel zooms"] },
   { id: "grid", synonyms: ["Dots of the canvas"] },
+  { id: "focus-selection", synonyms: ["Focus on selection"] },
+  { id: "focus-journey", synonyms: ["Focus on journey"] },
   { id: "fit", synonyms: ["Show everything"] },
   { id: "fit-selection", synonyms: ["Show the selection"] },
   { id: "go-to-selection", synonyms: ["Bring the selection into view"] },

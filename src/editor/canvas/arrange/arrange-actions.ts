@@ -40,15 +40,15 @@ const requireAny = requireSelected(1, "No component is selected.");
 const isContainer = (design: Design, id: string): boolean =>
   kindDirectory.isContainer(design.nodes.get(id)?.kind ?? "");
 
-const isEachLocked = ({ design, selectedNodes }: SessionState): boolean =>
-  [...selectedNodes].every((id) => isLocked(design, id));
+const isEachLocked = ({ diagram, selectedNodes }: SessionState): boolean =>
+  [...selectedNodes].every((id) => isLocked(diagram, id));
 
 export function arrangeActions(session: Session, onWrap: () => void): readonly Action[] {
   const state = session.store.getState;
   const selection = (): { readonly ids: readonly string[]; readonly description: string } => {
-    const { design, selectedNodes } = state();
+    const { diagram, selectedNodes } = state();
     const ids = [...selectedNodes];
-    return { ids, description: describeItems(design, ids) };
+    return { ids, description: describeItems(diagram, ids) };
   };
   return [
     {
@@ -68,18 +68,18 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
       keywords: ["ungroup", "unwrap"],
       disabledReason: (current) =>
         requireAny(current) ??
-        ([...current.selectedNodes].every((id) => isContainer(current.design, id)) ? null : "Select a group first.") ??
-        ([...current.selectedNodes].some((id) => current.design.nodes.get(id)?.collapsed)
+        ([...current.selectedNodes].every((id) => isContainer(current.diagram, id)) ? null : "Select a group first.") ??
+        ([...current.selectedNodes].some((id) => current.diagram.nodes.get(id)?.collapsed)
           ? "Expand the group first."
           : null) ??
-        ([...current.selectedNodes].some((id) => isLocked(current.design, id)) ? "Unlock the group first." : null),
+        ([...current.selectedNodes].some((id) => isLocked(current.diagram, id)) ? "Unlock the group first." : null),
       run() {
         const { ids } = selection();
-        const { design } = state();
-        const children = [...design.nodes.values(), ...design.annotations.values()].filter((item) =>
+        const { diagram } = state();
+        const children = [...diagram.nodes.values(), ...diagram.annotations.values()].filter((item) =>
           ids.includes(item.parent ?? ""),
         );
-        const names = ids.map((id) => design.nodes.get(id)?.name ?? id).join(", ");
+        const names = ids.map((id) => diagram.nodes.get(id)?.name ?? id).join(", ");
         if (session.runOrNotify(`Ungroup ${names}`, removeItems, { ids, children: "lift" }))
           session.select(idsOf(children), []);
       },

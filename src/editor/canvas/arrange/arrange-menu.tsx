@@ -82,18 +82,18 @@ function entryOf(tools: CanvasTools, option: GroupOption): MenuEntry {
 
 function wrapSelection(tools: CanvasTools, option: GroupOption): void {
   const { session } = tools;
-  const { design, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.store.getState();
   const ids = [...selectedNodes];
   const { title, kind } = option;
   orderedOptions = [option, ...groupOptions.filter((other) => other !== option)];
   const isPlain = title === "Group";
   const container = {
-    id: nextId(design, title),
+    id: nextId(diagram, title),
     kind,
     name: title,
     ...(isPlain ? { settings: { purpose: groupPurpose } } : {}),
   };
-  const label = `Add ${title.toLowerCase()} around ${describeItems(design, ids)}`;
+  const label = `Add ${title.toLowerCase()} around ${describeItems(diagram, ids)}`;
   if (!session.runOrNotify(label, groupItems, { ids, container, kinds: kindDirectory })) return;
   session.select([container.id], []);
   // A plain group displays no name, so don't prompt for one.
@@ -134,7 +134,7 @@ function copyPropertiesActions(session: Session): readonly Action[] {
       run() {
         if (copied === undefined) return;
         const ids = idsOf(selectedItems(state()));
-        const label = `Paste properties to ${describeItems(state().design, ids)}`;
+        const label = `Paste properties to ${describeItems(state().diagram, ids)}`;
         session.runOrNotify(label, withShapeGrowth(pasteStyle), { ids, from: copied, kinds: kindDirectory });
       },
     },

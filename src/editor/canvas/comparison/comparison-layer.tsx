@@ -1,10 +1,12 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import { layoutName } from "#src/core/appearance/card-layout.ts";
+import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { findById, unique } from "#src/core/util/collections.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { type CanvasComparison, comparisonFocusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -24,6 +26,8 @@ export function ComparisonLayer({ comparison }: { readonly comparison: CanvasCom
   const nodes = useCanvas((state) => state.nodes);
   const boxes = useCanvas((state) => state.boxes);
   const isFar = useCanvas((state) => state.detail !== "full");
+  const view = useSession(({ diagram }) => diagram.shown?.view);
+  const earlier = diagramOf(comparison.earlier, view && (comparison.earlier.views.get(view.id) ?? view));
   const removed = useMemo(() => {
     const boxesOf = (nodeType: string) =>
       nodes.flatMap(({ id, type, data }) => {
@@ -32,13 +36,17 @@ export function ComparisonLayer({ comparison }: { readonly comparison: CanvasCom
         return type === nodeType && box !== undefined && !isFrame ? [[id, box] as const] : [];
       });
     const notes = boxesOf("annotation").map(([, box]) => box);
-    return layoutRemovedItems(comparison, new Map([...boxesOf("component"), ...boxesOf("collapsed")]), notes);
-  }, [comparison, nodes, boxes]);
+    return layoutRemovedItems(
+      { ...comparison, earlier },
+      new Map([...boxesOf("component"), ...boxesOf("collapsed")]),
+      notes,
+    );
+  }, [comparison, earlier, nodes, boxes]);
   usePublishRemovedBoxes(removed);
   useFitOnce(removed.items.length > 0 && (boxes.size === 0 || removed.isMovedBelow));
   const highlightedIds = useRevealHighlighted(comparison);
   const { shownAs, members } = useCanvas((state) => state.groups);
-  const earlierShownAs = collapsedViewOf(comparison.earlier).shownAs;
+  const earlierShownAs = collapsedViewOf(earlier).shownAs;
   const changedCards = new Set([...comparison.markers.keys()].map((id) => shownAs.get(id) ?? earlierShownAs.get(id)));
   const marked = [
     ...[...members.keys()].flatMap((id) => {

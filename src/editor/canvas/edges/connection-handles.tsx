@@ -29,7 +29,7 @@ export function ConnectionHandles({ id, selected }: { readonly id: string; reado
 function HandleElements({ id }: { readonly id: string }) {
   const tools = useCanvasTools();
   const style = { "--pixel": useUnitsPerPixel() } as CSSProperties;
-  const node = useSession(({ design }) => design.nodes.get(id));
+  const node = useSession(({ diagram }) => diagram.nodes.get(id));
   const canConnect = useSession(({ tool }) => tool === "select" || tool === "arrow");
   if (node === undefined || !canConnect) return null;
   // A click on the band still selects the node.

@@ -22,7 +22,7 @@ interface EdgeLabelEditorProps {
 export function EdgeLabelEditor({ edge, position }: EdgeLabelEditorProps) {
   const { canvas, session } = useCanvasTools();
   const listId = useId();
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const edgeName = connectionName(design, edge);
   const applyLabel = (name: string) => session.run(`Label ${edgeName}`, renameEdge, { id: edge.id, name });
   const field = useTextEditing({

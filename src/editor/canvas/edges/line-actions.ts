@@ -25,7 +25,7 @@ const automaticRoute: LineChanges = {
 
 function getSelectedLine(state: SessionState): Line | null {
   const [id = ""] = state.selectedNodes;
-  const arrow = state.design.annotations.get(id);
+  const arrow = state.diagram.annotations.get(id);
   return state.selectedNodes.size === 1 && arrow?.type === "arrow" && !arrow.locked ? arrow : getSelectedEdge(state);
 }
 

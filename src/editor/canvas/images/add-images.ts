@@ -41,7 +41,7 @@ export async function addImages(
       session.notify("problem", formatUnsupportedError(file));
       continue;
     }
-    const { images } = session.getDesign();
+    const { images } = session.getDiagram();
     if (images.size >= limits.images) {
       session.notify("problem", `A design can have up to ${limits.images} images. Remove one to add another.`);
       break;
@@ -98,7 +98,7 @@ async function insertImage(
   const data = toBase64(new Uint8Array(await file.arrayBuffer()));
   const header = readImageHeader(data);
   if (header === null) throw new Error("The browser couldn't encode the image.");
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const size = fitSize(original, initialLongestSide);
   const center = clientPoint === null ? findSpaceForText(tools, size) : view.toCanvas(clientPoint);
   const image: DesignImage = { id: nextId(design, "img", new Set(design.images.keys())), ...header, data };

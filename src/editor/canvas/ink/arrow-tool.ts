@@ -82,7 +82,7 @@ function addFreeArrow(
   [from, to]: LineSegment,
   isConstrained: boolean,
 ): void {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const [start, end] = [view.toCanvas(from), view.toCanvas(to)];
   const topLeft = roundPoint(boxBetween(start, end));
 

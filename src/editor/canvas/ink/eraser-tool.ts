@@ -13,7 +13,7 @@ const erasedAttribute = "data-erased";
 
 /**
  * Creates the eraser tool, which deletes the items it touched on release. It deletes a node only on a direct click,
- * never by dragging over it.
+ * never by dragging over it. In a view, it only removes the node from that view.
  */
 export function createEraserTool({ session }: CanvasTools): GestureHandler {
   const touched = new Map<string, Element>();
@@ -34,7 +34,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
   }
 
   function touch(point: Position): void {
-    const design = session.getDesign();
+    const design = session.getDiagram();
     for (const { id, element } of itemsAround(point)) {
       if (touched.has(id) || !isErasableByDrag(design, id)) continue;
       touched.set(id, element);
@@ -45,7 +45,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
 
   return {
     start(point) {
-      const design = session.getDesign();
+      const design = session.getDiagram();
       const [top] = itemsAt(point);
       const node = design.nodes.get(top?.id ?? "");
       clickedNode = top !== undefined && node !== undefined && !undeletableItems(design).has(node.id) ? top : null;
@@ -77,7 +77,10 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
       for (const element of touched.values()) element.removeAttribute(erasedAttribute);
       touched.clear();
       if (!isCommitted || ids.length === 0) return;
-      session.runOrNotify(`Erase ${describeItems(session.getDesign(), ids)}`, removeItems, { ids });
+      const diagram = session.getDiagram();
+      if (diagram.shown && ids.some((id) => diagram.nodes.has(id)))
+        void import("../views/view-commands.ts").then(({ removeFromView }) => removeFromView(session, ids));
+      else session.runOrNotify(`Erase ${describeItems(diagram, ids)}`, removeItems, { ids });
     },
   };
 }

@@ -99,7 +99,7 @@ function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandle
       const inside = findEnclosedNodes(tools, area());
       if (inside.join(" ") === enclosedKey) return;
       enclosedKey = inside.join(" ");
-      setPreview(session, session.getDesign(), inside);
+      setPreview(session, session.getDiagram(), inside);
     },
     end(isCommitted) {
       line.removeAttribute("d");
@@ -143,7 +143,7 @@ function createPenTool(tools: CanvasTools, line: SVGPathElement): GestureHandler
   };
 
   function commitStroke({ canvas }: CanvasTools, strokePoints: readonly Position[]): void {
-    const design = session.getDesign();
+    const design = session.getDiagram();
     const { position, points: pairs } = toStoredStroke(strokePoints);
     const containerIds = new Set(strokePoints.map((point) => dropLocationAt(tools, point).container));
     const [containerId] = containerIds.size === 1 ? containerIds : [null];

@@ -35,8 +35,8 @@ interface ClipboardContent {
 function serializeSelection(session: Session): ClipboardContent | null {
   const fragment = session.copySelection();
   if (fragment === null) return null;
-  const { design, selectedNodes } = session.store.getState();
-  const plain = writeSelectionAsText(design, selectedNodes);
+  const { diagram, selectedNodes } = session.store.getState();
+  const plain = writeSelectionAsText(diagram, selectedNodes);
   return { plain, html: toClipboardHtml(fragment, plain) };
 }
 
@@ -96,7 +96,7 @@ function pasteContent(tools: CanvasTools, text: string, pointer: Position | null
 /** Pastes copied nodes, a whole design, diagram text, or plain text, and scrolls the result into view. */
 function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | null): void {
   const { session } = tools;
-  const design = session.getDesign();
+  const design = session.getDiagram();
   if (!looksLikeDesign(text)) {
     if (isMermaid(text)) void pasteMermaid(tools, text, pointer);
     else if (!pasteDiagram(tools, parsePastedText(text, design), text, pointer)) pasteText(tools, text, pointer);

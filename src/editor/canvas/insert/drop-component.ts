@@ -40,7 +40,7 @@ export function clearDropPreview({ canvas }: CanvasTools): void {
 }
 
 function findDatabaseDrop(tools: CanvasTools, kind: string, point: Position): CanvasState["databaseDrop"] {
-  const { nodes } = tools.session.getDesign();
+  const { nodes } = tools.session.getDiagram();
   const pixel = { ...point, width: 1, height: 1 };
   for (const [id, box] of tools.canvas.getState().boxes) {
     const addition = overlaps(box, pixel) ? databaseAddition(nodes.get(id), kind) : null;

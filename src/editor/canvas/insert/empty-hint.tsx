@@ -23,7 +23,7 @@ const hintDelayMs = 60_000;
 
 /** Shows three ways to start on an empty canvas. Clicking an example performs it. */
 export function EmptyHint() {
-  const isEmpty = useSession(({ design }) => canvasItemCount(design) === 0);
+  const isEmpty = useSession(({ diagram }) => !diagram.shown && canvasItemCount(diagram) === 0);
   const hasPreview = useUi(previewSlice, ({ design }) => design !== null);
   const isReadOnly = useIsReadOnly();
   const [isSuppressed, setIsSuppressed] = useState(false);
@@ -112,7 +112,7 @@ function useDragFromPalette(): RefObject<HTMLSpanElement | null> {
 
 /** Adds a line of text syntax at the viewport center. */
 function addExample({ session, view }: CanvasTools, source: string): void {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const { drawn, undoLabel } = planText(parseTextSyntax(source), { ...getPlacementArea(view), design });
   session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory });
 }

@@ -70,7 +70,7 @@ export function planInsertion(
   placement: NextPlacement,
   choice: NodeSuggestion["selection"],
 ): Insertion | null {
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   const node =
     "existingId" in choice
       ? design.nodes.get(choice.existingId)

@@ -21,7 +21,7 @@ export function KindPicker() {
   const id = useCanvas((state) => state.kindPickerNodeId);
   const box = useCanvas((state) => state.boxes.get(state.kindPickerNodeId ?? ""));
   if (id === null || box === undefined) return null;
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const name = nameOf(design, id);
   const caller = edgesTo(design, id)[0]?.source ?? null;
   const close = () => {

@@ -29,7 +29,7 @@ function OpenNextNodePicker({ step }: { readonly step: NextNodeRequest }) {
   const tools = useCanvasTools();
   const { canvas, session } = tools;
   const { from } = step;
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const anchorBox = useMemo(() => revealGhostBox(tools, step), [tools, step]);
   const close = () => canvas.setState({ next: null });
 
@@ -77,7 +77,7 @@ function previewChoice(
   { from, placement, insertEdgeId }: NextNodeRequest,
   { selection }: NodeSuggestion,
 ): CommandResult | null {
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   if (insertEdgeId !== undefined)
     return planInsertion(tools, insertEdgeId, placement, selection)?.command(design, null) ?? null;
   if ("existingId" in selection)

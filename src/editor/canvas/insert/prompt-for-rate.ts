@@ -20,7 +20,7 @@ const promptHeight = 126;
 /** Focuses the request rate prompt of the design's client. Adds a client first if there is none. */
 export function promptForRate(tools: CanvasTools): void {
   const { canvas, session } = tools;
-  const client = findClient(session.getDesign()) ?? addClient(tools);
+  const client = findClient(session.getDiagram()) ?? addClient(tools);
   if (client === null) return;
   session.setMetricsVisibility("auto");
   session.select([client], []);
@@ -31,7 +31,7 @@ export function promptForRate(tools: CanvasTools): void {
 
 /** Adds a client in front of the entry component. Returns its ID, or null if the edit is rejected. */
 function addClient(tools: CanvasTools): string | null {
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   const entry = findEntryComponent(withoutShapes(design));
   const client = createNode(design, { kind: "client" }, findClientPosition(tools, entry), null);
   return tools.session.runOrNotify(`Add ${client.name}`, addCaller, { client, entry }) ? client.id : null;
@@ -42,7 +42,7 @@ function findClientPosition(tools: CanvasTools, entry: string | null): Position 
   const { boxes } = tools.canvas.getState();
   const entryBox = boxes.get(entry ?? "");
   if (entry === null || entryBox === undefined) return topLeftOf(findFreeCenter(tools, nodeSize), nodeSize);
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   const { x } = boundsOfItems(tools, ancestorsOf(design, entry)) ?? entryBox;
   const obstacles = [...boxes].flatMap(([id, box]) => (design.annotations.get(id)?.type === "frame" ? [] : [box]));
   return findFreePositionNextTo(obstacles, { ...entryBox, x }, "left", nodeSize);

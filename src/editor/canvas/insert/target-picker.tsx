@@ -20,7 +20,7 @@ import { focusItem } from "../focus.ts";
 export function TargetPicker() {
   const { canvas, session } = useCanvasTools();
   const choosing = useCanvas((state) => state.picker);
-  const design = useSession((state) => (choosing === null ? null : state.design));
+  const design = useSession((state) => (choosing === null ? null : state.diagram));
   if (choosing === null || design === null) return null;
   const { selectedNodes } = session.store.getState();
   const returnTo = choosing.type === "target" ? choosing.from : [...selectedNodes][0];

@@ -21,13 +21,13 @@ export function handleArrowKey(
   event: Pick<KeyboardEvent, "ctrlKey" | "metaKey" | "altKey" | "shiftKey">,
   direction: Direction,
 ): boolean {
-  const { design, selectedNodes } = tools.session.store.getState();
+  const { diagram, selectedNodes } = tools.session.store.getState();
   const [first] = selectedNodes;
   const isCommand = event.ctrlKey || event.metaKey;
   if (first === undefined) return isCommand && !event.shiftKey && direction === "right" && openInsertPicker(tools);
   if (isCommand && event.shiftKey) return false;
   if (isCommand) {
-    const caller = design.nodes.get(first);
+    const caller = diagram.nodes.get(first);
     if (caller === undefined || isContainerKind(caller.kind)) tools.session.notify("info", "Select a component first.");
     else tools.canvas.setState({ next: { from: first, placement: direction } });
   } else if (event.altKey && event.shiftKey) resizeByKey(tools, direction);
@@ -54,9 +54,9 @@ function selectNeighbor({ canvas, session, view }: CanvasTools, from: string, di
 }
 
 function nudge({ session, canvas }: CanvasTools, direction: Direction, distance: number): void {
-  const { design, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.store.getState();
   const step = stepOf(direction);
-  const ids = outermost(design, selectedNodes);
+  const ids = outermost(diagram, selectedNodes);
   const positions = new Map<string, Position>();
   for (const id of ids) {
     const node = findById(canvas.getState().nodes, id);
@@ -67,6 +67,6 @@ function nudge({ session, canvas }: CanvasTools, direction: Direction, distance:
       storedPositionAfterMove(node, node.position, { x: x + step.x * distance, y: y + step.y * distance }),
     );
   }
-  const subject = ids.length === 1 ? nameOf(design, ids[0] ?? "") : `${ids.length} components`;
+  const subject = ids.length === 1 ? nameOf(diagram, ids[0] ?? "") : `${ids.length} components`;
   session.runOrNotify(`Move ${subject}`, moveNodes, { positions }, `nudge ${ids.join(" ")}`);
 }

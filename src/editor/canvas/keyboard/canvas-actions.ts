@@ -26,9 +26,9 @@ const requireSelection = ({ selectedNodes, selectedEdges }: SessionState) =>
   selectedNodes.size + selectedEdges.size === 0 ? "Nothing is selected." : null;
 
 /** Any single item can be renamed, except a freehand drawing. */
-const requireRenamable = ({ design, selectedNodes, selectedEdges }: SessionState) => {
+const requireRenamable = ({ diagram, selectedNodes, selectedEdges }: SessionState) => {
   const [only, ...others] = [...selectedNodes, ...selectedEdges];
-  const isDrawing = design.annotations.get(only ?? "")?.type === "freehand";
+  const isDrawing = diagram.annotations.get(only ?? "")?.type === "freehand";
   return only === undefined || others.length > 0 || isDrawing
     ? "Select one component, connection, or note first."
     : null;
@@ -259,7 +259,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
   ];
 }
 
-function selectedBoxIds({ design, selectedNodes, selectedEdges }: SessionState): readonly string[] {
-  const ends = lookUpAll(design.edges, [...selectedEdges]).flatMap(({ source, target }) => [source, target]);
+function selectedBoxIds({ diagram, selectedNodes, selectedEdges }: SessionState): readonly string[] {
+  const ends = lookUpAll(diagram.edges, [...selectedEdges]).flatMap(({ source, target }) => [source, target]);
   return [...selectedNodes, ...ends];
 }

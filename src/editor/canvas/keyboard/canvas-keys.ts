@@ -106,7 +106,7 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
  */
 function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
   const { session } = tools;
-  const { design, selectedNodes, selectedEdges, tool } = session.store.getState();
+  const { diagram, selectedNodes, selectedEdges, tool } = session.store.getState();
   if (typeof tool !== "string") {
     if (event.key === "Enter") applyToolInView(tools);
     return event.key === "Enter";
@@ -114,7 +114,7 @@ function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
   const [selected, ...others] = [...selectedNodes, ...selectedEdges];
   const focused = itemIdAt(event.target) ?? (others.length === 0 ? selected : undefined);
   if (focused === undefined) return false;
-  const isNode = !design.edges.has(focused);
+  const isNode = !diagram.edges.has(focused);
   if (!(isNode ? selectedNodes : selectedEdges).has(focused)) {
     const add = event.shiftKey;
     session.select(

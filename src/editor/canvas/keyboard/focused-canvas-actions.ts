@@ -56,7 +56,7 @@ export function focusedCanvasActions(tools: CanvasTools): readonly Action[] {
 
 /** Opens the kind picker for a node. Does nothing for containers and annotations. */
 export function openKindPicker({ canvas, session }: CanvasTools, id: string): void {
-  const node = session.getDesign().nodes.get(id);
+  const node = session.getDiagram().nodes.get(id);
   if (node !== undefined && !isContainerKind(node.kind)) canvas.setState({ kindPickerNodeId: id });
 }
 

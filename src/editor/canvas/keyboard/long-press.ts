@@ -13,7 +13,11 @@ export function useLongPress(frame: HTMLElement | null): void {
     function onDown({ pointerType, isPrimary, target, clientX, clientY }: PointerEvent): void {
       press.abort();
       if (pointerType !== "touch" || !isPrimary || !(target instanceof Element)) return;
-      if (target.closest(".react-flow") === null || target.closest("input, select, textarea, button") !== null) return;
+      if (
+        target.closest(".react-flow, [role=tab]") === null ||
+        target.closest("input, select, textarea, button:not([role=tab])") !== null
+      )
+        return;
       press = new AbortController();
       const options = { capture: true, signal: press.signal };
       const timer = setTimeout(() => {

@@ -17,14 +17,14 @@ export function useInterruptedTyping({ session, canvas }: CanvasTools, frame: HT
     /** The field that had the focus when an item was deleted. It matters only if the deletion removed it. */
     let interrupted: { readonly field: Element; lastKeyMs: number } | null = null;
 
-    const unsubscribe = session.store.subscribe(({ design }, { design: before }) => {
-      if (design === before) return;
+    const unsubscribe = session.store.subscribe(({ diagram }, { diagram: before }) => {
+      if (diagram === before) return;
       const { renaming } = canvas.getState();
-      if (renaming !== null && hasItem(before, renaming) && !hasItem(design, renaming))
+      if (renaming !== null && hasItem(before, renaming) && !hasItem(diagram, renaming))
         canvas.setState({ renaming: null });
       const field = document.activeElement;
       if (field === null || !field.matches("input, textarea") || field.closest("dialog") !== null) return;
-      if (!hasDeletions(before, design)) return;
+      if (diagram.shown?.view.id !== before.shown?.view.id || !hasDeletions(before, diagram)) return;
       interrupted = { field, lastKeyMs: performance.now() };
       requestAnimationFrame(() => {
         if (!field.isConnected) session.notify("info", "The item that you were editing was deleted.");

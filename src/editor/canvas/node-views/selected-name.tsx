@@ -18,7 +18,7 @@ export function SelectedName(): ReactElement | null {
   const size = useCanvas((state) => state.size);
   const [id = ""] = useSession((state) => state.selectedNodes);
   const name = useSession((state) => {
-    const node = state.design.nodes.get(id);
+    const node = state.diagram.nodes.get(id);
     if (node?.name === undefined || state.selectedNodes.size > 1) return null;
     if (size === "far") return node.name;
     const options = { level: size, isSketch: !shouldShowMetrics(state) };

@@ -16,8 +16,8 @@ import { descriptionKey, startEditing } from "../text/start-editing.ts";
 
 /** Returns the reason that the selection can't be resized, or null if it can. */
 export function resizeBlocker(session: Session): string | null {
-  const { design, selectedNodes, saveState } = session.store.getState();
-  const item = canvasItem(design, selectedId(session));
+  const { diagram, selectedNodes, saveState } = session.store.getState();
+  const item = canvasItem(diagram, selectedId(session));
   if (saveState.state === "read-only") return saveState.message;
   if (item === undefined || selectedNodes.size > 1) return "Select one item first.";
   if (item.locked === true) return "Unlock it first.";
@@ -28,7 +28,7 @@ export function resizeBlocker(session: Session): string | null {
 }
 
 export function resizeLabel(session: Session, id: string): string {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const annotation = design.annotations.get(id);
   return `Resize ${annotation ? annotationLabels[annotation.type] : nodeName(design, id)}`;
 }
@@ -45,7 +45,7 @@ export function resizeByKey({ session, canvas }: CanvasTools, direction: Directi
     session.notify("info", blocker);
     return;
   }
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const id = selectedId(session);
   const { width, height } = required(canvas.getState().boxes.get(id), "the selected item's box");
   const { x, y } = stepOf(direction);

@@ -19,7 +19,7 @@ export function dropLocationAt(
   { canvas, session }: Pick<CanvasTools, "canvas" | "session">,
   center: Position,
 ): InsertionPoint {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const { boxes, expansion } = canvas.getState();
   return {
     center: toStored(expansion?.stretch, center),
@@ -45,7 +45,7 @@ export function findFreeCenter(tools: CanvasTools, size: Size): Position {
 
 /** Moves a point down past existing notes and text, so that new text doesn't cover them. */
 export function moveBelowText({ canvas, session }: CanvasTools, center: Position, size: Size): Position {
-  const { annotations } = session.getDesign();
+  const { annotations } = session.getDiagram();
 
   const textBoxes = [...canvas.getState().boxes]
     .flatMap(([id, box]) => (/^(?:note|text)$/.test(annotations.get(id)?.type ?? "") ? [box] : []))
@@ -58,7 +58,7 @@ export function moveBelowText({ canvas, session }: CanvasTools, center: Position
 
 /** Returns the boxes that a new item must not cover. Containers and frames don't count. */
 export function getObstacleBoxes({ canvas, session }: CanvasTools): readonly Box[] {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   return [...canvas.getState().boxes].flatMap(([id, box]) => {
     const node = design.nodes.get(id);
     return (node === undefined ? design.annotations.get(id)?.type !== "frame" : isCard(node)) ? [box] : [];

@@ -33,7 +33,7 @@ import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } fr
 export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center: Position): void {
   const size = initialNodeSize(nodeSpec);
   const topLeft = topLeftOf(center, size);
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   const { groups, boxes } = tools.canvas.getState();
   const card = collapsedGroupAt(groups, boxes, center);
   const node =
@@ -55,7 +55,7 @@ export function placeNodeInBox(tools: CanvasTools, nodeSpec: ComponentChoice, bo
 
 /** Creates a node whose parent is the container under the box's center. */
 function createNodeAt(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box): DesignNode {
-  const design = tools.session.getDesign();
+  const design = tools.session.getDiagram();
   const parent = dropLocationAt(tools, centerOf(box)).container;
   return createNode(design, nodeSpec, storedPosition(tools.canvas, parent, box), parent);
 }
@@ -93,7 +93,7 @@ export function createConnectedNode(
   name?: string,
 ): DesignNode | null {
   const { canvas, session } = tools;
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const box = canvas.getState().boxes.get(from);
   if (box === undefined) return null;
   const size = initialNodeSize(nodeSpec);
@@ -118,7 +118,7 @@ export function placeConnectedNode(
   const { session } = tools;
   const node = createConnectedNode(tools, from, nodeSpec, placement, name);
   if (node === null) return;
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const label = `Add ${recordName(node)} after ${nameOf(design, from)}`;
   if (!session.runOrNotify(label, inSelectedJourney(session, addConnectedNode), { node, source: from })) return;
   offerToUseNewEdge(session, design);
@@ -190,7 +190,7 @@ export function positionAnnotation(
   const topLeft = snapToGrid(topLeftOf(center, size));
   return {
     // The ID prefix for images is hard-coded instead of following the UI label, because IDs are stored in files.
-    id: nextId(session.getDesign(), type === "image" ? "picture" : annotationLabels[type]),
+    id: nextId(session.getDiagram(), type === "image" ? "picture" : annotationLabels[type]),
     size,
     position: storedPosition(canvas, container, { ...topLeft, ...size }),
     ...(container === null ? {} : { parent: container }),

@@ -13,6 +13,7 @@ import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amo
 import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { useDiagram } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -178,6 +179,7 @@ export function CallPicker({
   after,
   onAdd,
 }: CallPickerProps): ReactElement {
+  const diagram = useDiagram();
   const [firstId = ""] = callerIds;
   const caller = nodeName(design, firstId);
   const positions = callerIds.map((callerId) => {
@@ -205,7 +207,10 @@ export function CallPicker({
     !callerIds.includes(id) && !isContainerKind(kind) && catalog.get(kind)?.role !== "source";
   const offerToCreate = (name: string): readonly PaletteCommand[] => {
     // The arrow only places the component. `addCall` connects it for this journey alone.
-    const { drawn } = planText(parseTextSyntax(`-> ${quotedIfNeeded(name)}`), { design, selected: new Set(callerIds) });
+    const { drawn } = planText(parseTextSyntax(`-> ${quotedIfNeeded(name)}`), {
+      design: diagram,
+      selected: new Set(callerIds),
+    });
     const create: RouteEdit = (current) =>
       upsertRecords(current, { records: { ...drawn, edges: [] }, kinds: kindDirectory });
     return drawn.nodes

@@ -27,7 +27,7 @@ export const changeKindAndName: Command<{ readonly id: string; readonly kind: st
  * @param isNew True if the node had its kind's default name before the rename.
  */
 export function applyKindFromName(session: Session, id: string, isNew: boolean): void {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const node = design.nodes.get(id);
   const implied = inferKindFromName(design, id);
   if (node === undefined) return;

@@ -34,7 +34,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
     // Merge the initial text into the undo step that added the annotation.
     editId: id,
     onLeave() {
-      const stored = session.getDesign().annotations.get(id);
+      const stored = session.getDiagram().annotations.get(id);
       const canBeEmpty = type === "note" ? !wasEmpty : type !== "text";
       if (stored !== undefined && (stored.text ?? "") === "" && !canBeEmpty)
         session.run(`Delete ${annotationLabels[type]}`, removeItems, { ids: [id] });
@@ -63,7 +63,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
         event.currentTarget.blur();
         // Don't focus a note that was deleted for being empty. The next note reuses its ID, so the pending focus
         // request would blur that note's editor.
-        if (session.getDesign().annotations.has(id)) focusItem(id);
+        if (session.getDiagram().annotations.has(id)) focusItem(id);
       }}
     />
   );

@@ -27,7 +27,7 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
   const { canvas, session } = useCanvasTools();
   const typedText = useRef("");
   const [initialName] = useState(name);
-  const [wasNamed] = useState(() => !hasDefaultName(session.getDesign(), id));
+  const [wasNamed] = useState(() => !hasDefaultName(session.getDiagram(), id));
   const label = `Rename ${initialName}`;
   const field = useTextEditing({
     label: `name of ${id}`,
@@ -35,14 +35,14 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
     commit: (text) => session.run(label, renameKeepingProduct, { id, name: text, oldName: initialName }),
     normalize(text) {
       typedText.current = text;
-      const design = session.getDesign();
+      const design = session.getDiagram();
       if (text.trim() === "") return defaultNodeName(design, id);
       return planName(design, id, text).name || initialName;
     },
     onLeave() {
       canvas.setState({ renaming: null });
       if (typedText.current === "") return;
-      const { drawn, warnings } = planName(session.getDesign(), id, typedText.current);
+      const { drawn, warnings } = planName(session.getDiagram(), id, typedText.current);
       const hasChanges = drawn.nodes.length + drawn.edges.length + drawn.journeys.length > 0;
       // The name field is still active, so these changes join the rename's undo step.
       if (hasChanges) session.run(label, upsertRecords, { records: drawn, kinds: kindDirectory });

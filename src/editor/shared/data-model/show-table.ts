@@ -18,7 +18,7 @@ import { showDesignSettings, showSettings } from "../show-settings.ts";
 
 /** Reveals the table of an entity, the endpoints, or a journey's steps. Adds it if the canvas doesn't have it. */
 export function showTable(session: Session, source: TableSource): void {
-  const design = session.getDesign();
+  const design = session.getDiagram();
   const existing = [...design.annotations.values()].find(
     ({ shows, of }) => shows === source.shows && (shows !== "entity" || of === source.of),
   );

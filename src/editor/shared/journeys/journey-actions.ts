@@ -16,10 +16,10 @@ export function selectJourney(session: Session, id: string | null): void {
   uiStore(session).set(selectedJourneySlice, id);
 }
 
-/** Makes the connections that a command draws join the selected journey, in the same undo step. */
+/** Makes the connections that a command draws join the selected journey, or else the view's, in the same undo step. */
 export function inSelectedJourney<Args>(session: Session, command: Command<Args>, keepsGuesses = false): Command<Args> {
-  const journeyId = uiStore(session).get(selectedJourneySlice);
-  return journeyId === null ? command : joiningJourney(command, journeyId, keepsGuesses);
+  const journeyId = uiStore(session).get(selectedJourneySlice) ?? session.getDiagram().shown?.view.journey;
+  return journeyId === undefined ? command : joiningJourney(command, journeyId, keepsGuesses);
 }
 
 /** If routes keep every journey off a connection that was just added, says so and offers to add it to them. */

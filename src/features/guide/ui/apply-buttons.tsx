@@ -4,7 +4,7 @@ import { inSentence } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
-import { useAction, useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useDiagram, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { applyExperiment } from "#src/features/guide/model/experiments/apply-experiment.ts";
 import { formatExperimentName } from "#src/features/guide/model/experiments/describe-experiment.ts";
@@ -37,7 +37,7 @@ export function ApplyExperimentButton({
   readonly isCurrent: boolean;
 }) {
   const session = useSessionCommands();
-  const design = useDesign();
+  const design = useDiagram();
   const canApply = !useIsReadOnly() && isCurrent;
   const [isPreviewing, setIsPreviewing] = useState(false);
   useEffect(() => {
