@@ -1,5 +1,6 @@
 import { Suspense, useMemo } from "react";
 import { canvasItemCount } from "#src/core/design/queries.ts";
+import { allAnnotations } from "#src/core/design/views/view.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -30,9 +31,7 @@ export function PresentHost() {
         group: "view",
         keywords: ["frames", "list", "sort", "present"],
         disabledReason: ({ design }) =>
-          [...design.annotations.values()].some(({ type }) => type === "frame")
-            ? null
-            : "Add a frame for each slide first.",
+          allAnnotations(design).some(({ type }) => type === "frame") ? null : "Add a frame for each slide first.",
         run: () => setPresentation(session, { slideIndex: 0, visibleIds: null, isSlideListOpen: true }),
       },
       {

@@ -12,6 +12,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { fitToItems } from "../reveal-items.ts";
+import { fitDiagram } from "../use-auto-fit.ts";
 import styles from "./present.module.css";
 import { SlideList } from "./slide-list.tsx";
 import { type Slide, slidesOf } from "./slides.ts";
@@ -25,7 +26,8 @@ export function PresentLayer() {
   const design = useDesign();
   const report = useReport();
   const boxes = useCanvas((state) => state.boxes);
-  const slides = useMemo(() => slidesOf(design, boxes), [design, boxes]);
+  const openViewId = useSession(({ diagram }) => diagram.shown?.view.id);
+  const slides = useMemo(() => slidesOf(design, boxes, openViewId), [design, boxes, openViewId]);
   const slide = slides[Math.min(slideIndex, slides.length - 1)];
   const showSlide = useCallback(
     (index: number) => {
@@ -43,6 +45,9 @@ export function PresentLayer() {
   useFullScreen(() => setPresentation(session, null));
   useSlideKeys(slideIndex, slides.length, showSlide);
   useSlideInView(slideIndex, slide);
+  useLayoutEffect(() => {
+    if (slide?.view?.id !== openViewId) session.openView(slide?.view);
+  });
   useLaserTool();
   if (slide === undefined) return null;
   const summary = formatJourneySummary(report, slide.journey);
@@ -52,16 +57,7 @@ export function PresentLayer() {
         <h2>{slide.name}</h2>
         {summary === null ? null : <p>{summary}</p>}
       </section>
-      {isListed ? (
-        <SlideList
-          slides={slides}
-          currentIndex={slideIndex}
-          onShow={showSlide}
-          onMoved={(index) =>
-            setPresentation(session, { slideIndex: index, visibleIds: slide.shown, isSlideListOpen: isListed })
-          }
-        />
-      ) : null}
+      {isListed ? <SlideList slides={slides} currentIndex={slideIndex} onShow={showSlide} /> : null}
       <div className={styles["dots"]} role="toolbar" aria-label="Slides">
         <IconButton
           label="All slides"
@@ -119,10 +115,16 @@ function formatJourneySummary(report: AnalysisReport | null, id: string | undefi
 
 function useSlideInView(index: number, slide: Slide | undefined): void {
   const tools = useCanvasTools();
-  // Restore the viewport when the presentation ends.
-  useEffect(() => {
+  // Restore the view and the viewport when the presentation ends. This runs before the first slide opens its view.
+  useLayoutEffect(() => {
+    const { shown } = tools.session.getDiagram();
     const before = tools.view.viewport();
-    return () => tools.view.setViewport(before);
+    return () => {
+      // Otherwise, the last slide's tab would remember its full-screen viewport.
+      if (tools.session.getDiagram().shown?.view.id !== shown?.view.id) fitDiagram(tools, undefined, true);
+      tools.session.openView(shown?.view);
+      tools.view.setViewport(before);
+    };
   }, [tools]);
   const currentSlide = useRef(slide);
   currentSlide.current = slide;

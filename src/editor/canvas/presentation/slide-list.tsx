@@ -15,12 +15,10 @@ interface SlideListProps {
   readonly slides: readonly Slide[];
   readonly currentIndex: number;
   readonly onShow: (slideIndex: number) => void;
-  /** Called with the current slide's new index after a reorder. */
-  readonly onMoved: (slideIndex: number) => void;
 }
 
 /** Lists all slides. Frames can be reordered by dragging, with Alt and the arrow keys, or with the buttons. */
-export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListProps) {
+export function SlideList({ slides, currentIndex, onShow }: SlideListProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const list = useRef<HTMLOListElement>(null);
@@ -28,14 +26,19 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
   const [dragged, setDragged] = useState<{ readonly from: number; readonly to: number } | null>(null);
   const indexes = slides.map((_, slideIndex) => slideIndex);
   const displayOrder = dragged === null ? indexes : moveItem(indexes, dragged.from, dragged.to);
-  const canReorder = !isReadOnly && slides.length > 1 && slides.every(({ frame }) => frame !== undefined);
+
+  /** A frame moves only within its diagram, because the tabs set the order of the diagrams. */
+  function canMove(from: number, to: number): boolean {
+    return !isReadOnly && from !== to && slides[to]?.frame !== undefined && slides[to].view === slides[from]?.view;
+  }
 
   function move(from: number, to: number): void {
-    const name = slides[from]?.name;
-    if (from === to || name === undefined || to < 0 || to >= slides.length) return;
-    const ids = moveItem(indexes, from, to).flatMap((slideIndex) => slides[slideIndex]?.frame ?? []);
-    if (session.runOrNotify(`Move slide “${name}” to position ${to + 1}`, orderFrames, { ids })) {
-      onMoved(moveItem(indexes, from, to).indexOf(currentIndex));
+    const slide = slides[from];
+    if (slide === undefined || !canMove(from, to)) return;
+    const ids = moveItem(slides, from, to).flatMap(({ frame, view }) => (frame && view === slide.view ? frame : []));
+    session.openView(slide.view);
+    if (session.runOrNotify(`Move slide “${slide.name}” to position ${to + 1}`, orderFrames, { ids })) {
+      onShow(moveItem(indexes, from, to).indexOf(currentIndex));
     }
   }
 
@@ -48,7 +51,7 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
     if (step === 0) return;
     consumeEvent(event);
     const to = clamp(slideIndex + step, 0, slides.length - 1);
-    if (event.altKey && canReorder) move(slideIndex, to);
+    if (event.altKey) move(slideIndex, to);
     focusSlide(to);
   }
 
@@ -56,11 +59,9 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
     if (event.button !== 0) return;
     event.preventDefault();
     const rows = [...(list.current?.children ?? [])].map((row) => row.getBoundingClientRect());
+    const isTarget = (index: number): boolean => index === from || canMove(from, index);
     const indexAt = (y: number) =>
-      Math.max(
-        0,
-        rows.findLastIndex(({ top }) => y >= top),
-      );
+      rows.findLastIndex(({ top }, index) => isTarget(index) && (y >= top || !isTarget(index - 1)));
     followPointer(
       ({ clientY }) => setDragged({ from, to: indexAt(clientY) }),
       ({ clientY }, isCommitted) => {
@@ -73,10 +74,12 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
   return (
     <ol ref={list} className={styles["slides"]} aria-label="All slides">
       {displayOrder.map((slideIndex, index) => {
-        const name = slides[slideIndex]?.name ?? "";
+        const slide = slides[slideIndex];
+        const name = slide?.name ?? "";
+        const canReorder = indexes.some((to) => canMove(slideIndex, to));
         return (
           <li
-            key={slides[slideIndex]?.frame ?? slideIndex}
+            key={`${slide?.view?.id} ${slide?.frame ?? slideIndex}`}
             className={classNames(dragged?.from === slideIndex && styles["dragged"])}
           >
             {canReorder ? (
@@ -105,14 +108,14 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
                   label={`Move ${name} up`}
                   icon={<ChevronUp />}
                   size="small"
-                  aria-disabled={index === 0}
+                  aria-disabled={!canMove(index, index - 1)}
                   onClick={() => move(slideIndex, slideIndex - 1)}
                 />
                 <IconButton
                   label={`Move ${name} down`}
                   icon={<ChevronDown />}
                   size="small"
-                  aria-disabled={index === slides.length - 1}
+                  aria-disabled={!canMove(index, index + 1)}
                   onClick={() => move(slideIndex, slideIndex + 1)}
                 />
               </>

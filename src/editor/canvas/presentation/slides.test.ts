@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { slidesOf } from "./slides.ts";
@@ -48,4 +49,27 @@ test("shows only the components that a journey's route calls", () => {
   );
   const [, ...slides] = slidesOf(design, new Map([["app", { x: 0, y: 0, width: 1, height: 1 }]]));
   expect(slides.map(({ fitIds }) => fitIds.toSorted().join())).toEqual(["api,app,database", "api,app,stripe"]);
+});
+
+test("slidesOf follows the main diagram with each view, or with the view's frames", () => {
+  const [journey = ""] = shop.journeys.keys();
+  const at = (x: number) => ({ position: { x, y: 0 }, size: { width: 300, height: 200 } });
+  const annotations: Annotation[] = [
+    { id: "right", type: "frame", ...at(500) },
+    { id: "left", type: "frame", text: "Hot data", ...at(0) },
+  ];
+  const views = indexById([
+    { id: "reads", name: "Reads", journey },
+    { id: "data", name: "Data", members: ["cache"], nodes: [{ id: "cache", ...at(0) }], annotations },
+  ]);
+  const slides = slidesOf({ ...shop, views }, boxes);
+  expect(slides.map(({ name, view }) => [name, view?.id])).toEqual([
+    [shop.name, undefined],
+    ["Reads", "reads"],
+    ["Hot data", "data"],
+    ["Data 2", "data"],
+  ]);
+  expect(slides[1]?.journey).toBe(journey);
+  expect(slides[1]?.fitIds).not.toContain("writer");
+  expect(slides.slice(2).map(({ shown }) => shown?.has("cache"))).toEqual([true, false]);
 });

@@ -1,9 +1,12 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
+import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -14,15 +17,29 @@ export interface Slide {
   readonly fitIds: readonly string[];
   /** IDs of the items that the slide covers, or null for all items. */
   readonly shown: ReadonlySet<string> | null;
-  readonly journey?: string;
+  readonly journey?: string | undefined;
   readonly frame?: string;
+  readonly view?: View | undefined;
+}
+
+/**
+ * Returns the slides of the main diagram and then of each view. `openBoxes` are those on the canvas, which include the
+ * shards of an expanded database.
+ */
+export function slidesOf(design: Design, openBoxes: ReadonlyMap<string, Box>, openViewId?: string): readonly Slide[] {
+  return [undefined, ...design.views.values()].flatMap((view) => {
+    const diagram = diagramOf(design, view);
+    const boxes = view?.id === openViewId ? openBoxes : itemBoxesOf(diagram, kindDirectory.isContainer);
+    return diagramSlides(diagram, boxes).map((slide) => ({ journey: view?.journey, ...slide, view }));
+  });
 }
 
 /**
  * Returns one slide per frame, sorted by explicit order and then reading order. Without frames, returns the whole
- * diagram, plus one slide per journey if there are several.
+ * diagram, plus one slide per journey if there are several and the design has no views.
  */
-export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): readonly Slide[] {
+function diagramSlides(design: Design, boxes: ReadonlyMap<string, Box>): readonly Slide[] {
+  const viewName = design.shown && recordName(design.shown.view);
   const frames = [...design.annotations.values()].flatMap((frame) => {
     const box = frame.type === "frame" ? boxes.get(frame.id) : undefined;
     return box === undefined ? [] : [{ frame, box }];
@@ -34,17 +51,17 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
           compareExplicitOrder(first.frame, second.frame) || compareReadingOrder(first.box, second.box),
       )
       .map(({ frame, box }, index) => ({
-        name: frame.text?.trim() || `Slide ${index + 1}`,
+        name: frame.text?.trim() || `${viewName ?? "Slide"} ${index + 1}`,
         frame: frame.id,
         fitIds: [frame.id],
         shown: itemsInFrame(box, boxes),
       }));
   }
-  const overview: Slide = { name: design.name, fitIds: [...boxes.keys()], shown: null };
+  const overview: Slide = { name: viewName ?? design.name, fitIds: [...boxes.keys()], shown: null };
   const journeys = [...design.journeys.values()].filter(({ source }) =>
     [source, ...ancestorsOf(design, source)].some((id) => boxes.has(id)),
   );
-  if (journeys.length < 2) return [overview];
+  if (journeys.length < 2 || design.views.size > 0) return [overview];
   const routing = traceRouting(design, catalog);
   return [
     overview,
