@@ -5,6 +5,8 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import type { View } from "#src/core/design/views/view.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { compareDesigns, describeChanges } from "./compare-designs.ts";
@@ -239,4 +241,15 @@ test("a machine swap names the machine before the settings that follow from it",
   const { markers, changes } = compare(on("m7g.large"), on("m7g.2xlarge"));
   expect(markers.get("api")?.text).toBe("m7g.2xlarge");
   expect(changes[0]?.text).toMatch(/^API: machine m7g.large → m7g.2xlarge/);
+});
+
+test("lists added, removed, and edited views", () => {
+  const withViews = (...views: View[]): Design => ({ ...emptyDesign(), views: indexById(views) });
+  const before = withViews({ id: "a", name: "Data" }, { id: "b", name: "Old" });
+  const after = withViews({ id: "a", name: "Data", members: ["db"] }, { id: "c", name: "Purchase" });
+  expect(changeLines(before, after)).toEqual([
+    "new: View “Purchase”",
+    "gone: View “Old”",
+    "changed: View “Data”: edited",
+  ]);
 });

@@ -1,6 +1,6 @@
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation, Decision, Requirements, Scenario, Table } from "#src/core/design/document.ts";
-import { endpointName, entityName } from "#src/core/design/names.ts";
+import { endpointName, entityName, recordName } from "#src/core/design/names.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { describePrices } from "#src/core/metrics/cost-text.ts";
@@ -27,6 +27,7 @@ export function findMetadataChanges({ before, after }: VersionPair): readonly De
     ...requirementChanges(earlier.requirements, later.requirements),
     ...priceChanges(before, after),
     ...recordChanges(earlier.annotations, later.annotations, noteName, ({ text = "", points }) => [text, points], true),
+    ...recordChanges(earlier.views, later.views, (view) => `View “${recordName(view)}”`),
     ...recordChanges(earlier.scenarios, later.scenarios, scenarioName),
     ...recordChanges(earlier.decisions, later.decisions, decisionName),
     ...recordChanges(earlier.entities, later.entities, (entity) => `Entity ${entityName(entity)}`),

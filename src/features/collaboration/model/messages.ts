@@ -69,6 +69,8 @@ const presenceSchema = recordOf({
   isLaser: flag,
   selected: canvasIds,
   view: v.nullable(recordOf({ ...pointFields, width: coordinate, height: coordinate })),
+  /** The open view, which the coordinates are in. It's absent for the main diagram. */
+  viewId: v.exactOptional(label),
 });
 
 export type SyncMessage = v.InferOutput<typeof syncMessageSchema>;

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { callAll } from "#src/core/util/listeners.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
+import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { Participant, PresenceUpdate } from "#src/features/collaboration/model/messages.ts";
 import type { Roster } from "./host.ts";
@@ -45,10 +45,11 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
 
   function send(): void {
     if (throttleTimer !== undefined || otherMembersOf(transport).length === 0) return;
-    const { selectedNodes, selectedEdges } = session.store.getState();
-    const update = store.getState().isHidden
+    const { diagram, selectedNodes, selectedEdges } = session.store.getState();
+    const shared = store.getState().isHidden
       ? { ...emptyPresence, ...(local.isLaser && { isLaser: true, pointer: local.pointer }) }
       : { ...local, selected: [...selectedNodes, ...selectedEdges] };
+    const update = { ...shared, ...(diagram.shown && { viewId: diagram.shown.view.id }) };
     if (sameJson(update, lastSent)) return;
     lastSent = update;
     channel.send(update);
@@ -63,7 +64,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
       .filter(({ number }) => number !== roster.getState().me)
       .map((person) => {
         const update = updatesByMember.get(person.member) ?? emptyPresence;
-        return { ...person, ...(person.right === "look" ? { ...emptyPresence, view: update.view } : update) };
+        return { ...person, ...update, ...(person.right === "look" && { ...emptyPresence, view: update.view }) };
       });
     const canPoint = people.some(({ number, right }) => number === roster.getState().me && right !== "look");
     store.setState({ others, canPoint });
@@ -88,7 +89,9 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
     }),
     roster.subscribe(onRosterChange),
     store.subscribe((now, before) => now.isHidden !== before.isHidden && send()),
-    session.store.subscribe((now, before) => hasSelectionChanged(now, before) && send()),
+    session.store.subscribe(
+      (now, before) => hasChanged(now, before, ["diagram", "selectedNodes", "selectedEdges"]) && send(),
+    ),
   ];
   onRosterChange();
 

@@ -5,6 +5,7 @@ import { useCanvas, useCanvasTools } from "#src/editor/canvas/canvas-context.ts"
 import { createLaserTool } from "#src/editor/canvas/ink/laser-tool.ts";
 import { CanvasPortal } from "#src/editor/canvas/portals.tsx";
 import { useOnZoom } from "#src/editor/canvas/react-flow-viewport.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { Presence, RemoteParticipant } from "#src/features/collaboration/state/presence.ts";
 import { participantName, participantStyle } from "./participant-display.ts";
@@ -28,13 +29,22 @@ function RemoteParticipants({ presence, frame }: PresenceLayerProps) {
   const { others, followed } = useStore(presence.store);
   const leader = others.find(({ number }) => number === followed);
   useBroadcastPointer(presence, frame);
-  useSharedViewport(presence, leader?.view ?? null);
+  const { session } = useCanvasTools();
+  const openViewId = useSession(({ diagram }) => diagram.shown?.view.id);
+  const inView = others.filter(({ viewId }) => viewId === openViewId);
+  useSharedViewport(presence, leader && inView.includes(leader) ? leader.view : null);
+  useEffect(() => {
+    if (leader === undefined) return;
+    // An unsaved view exists only in the leader's browser, so the main diagram stands in for it.
+    const view = session.getDesign().views.get(leader.viewId ?? "");
+    if (view?.id !== openViewId) session.openView(view);
+  }, [session, leader, openViewId]);
   return (
     <>
       <CanvasPortal>
-        <PointersAndSelections others={others} />
+        <PointersAndSelections others={inView} />
       </CanvasPortal>
-      {others.map((participant) => (
+      {inView.map((participant) => (
         <Laser key={participant.number} participant={participant} />
       ))}
       {leader !== undefined && (

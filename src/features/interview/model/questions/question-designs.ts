@@ -76,11 +76,13 @@ async function loadTemplateSubset({ template: id, keep }: TemplateSubset): Promi
   if (template === undefined) throw new Error(`Template ${id} doesn't exist`);
   const read = readDesignFile(await template.load(), kindDirectory);
   if (!read.ok) throw new Error(`Template ${id} can't be read`);
-  if (keep === undefined) return read.value;
+  // A template's views would give away its solution.
+  const design: Design = { ...read.value, views: new Map() };
+  if (keep === undefined) return design;
   const includedIds = new Set(keep);
-  const { nodes, journeys, edges } = read.value;
+  const { nodes, journeys, edges } = design;
   return clearBrokenLinks({
-    ...read.value,
+    ...design,
     nodes: new Map([...nodes].filter(([node]) => includedIds.has(node))),
     journeys: new Map([...journeys].filter(([, { source }]) => includedIds.has(source))),
     edges: new Map([...edges].filter(([, { source, target }]) => includedIds.has(source) && includedIds.has(target))),

@@ -1,11 +1,9 @@
 import type { Change, TableChange } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { endpointName, entityName, nodeName } from "#src/core/design/names.ts";
+import { endpointName, entityName, nodeName, recordName } from "#src/core/design/names.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-
-const nameOf = ({ id, name }: DesignNode) => name ?? id;
 
 /**
  * Describes the most significant edit in a change for the timeline, such as "Added Link cache". `design` is the state
@@ -14,9 +12,9 @@ const nameOf = ({ id, name }: DesignNode) => name ?? id;
 export function describeInterviewChange(change: Change, design: Design): string {
   const nodes = change.nodes?.records ?? [];
   const added = nodes.flatMap(({ before, after }) => (before === undefined ? (after ?? []) : []));
-  if (added.length > 0) return `Added ${summarizeNames(added.map(nameOf))}`;
+  if (added.length > 0) return `Added ${summarizeNames(added.map(recordName))}`;
   const removed = nodes.flatMap(({ before, after }) => (after === undefined ? (before ?? []) : []));
-  if (removed.length > 0) return `Removed ${summarizeNames(removed.map(nameOf))}`;
+  if (removed.length > 0) return `Removed ${summarizeNames(removed.map(recordName))}`;
   const edgeText = describeFirstRecord(
     change.edges,
     ({ source, target }) => `the connection from ${nodeName(design, source)} to ${nodeName(design, target)}`,
@@ -28,6 +26,7 @@ export function describeInterviewChange(change: Change, design: Design): string 
   return (
     describeFirstRecord(change.entities, (entity) => `the entity ${entityName(entity)}`) ??
     describeFirstRecord(change.endpoints, endpointName) ??
+    describeFirstRecord(change.views, (view) => `the view ${recordName(view)}`) ??
     (change.annotations === undefined ? "Changed the design" : "Edited a note or sketch")
   );
 }
@@ -43,7 +42,7 @@ function describeFirstRecord<Item>(
 }
 
 function describeNodeChange(before: DesignNode, after: DesignNode): string {
-  const name = nameOf(after);
+  const name = recordName(after);
   const instances = after.settings?.["instances"];
   if (before.name !== after.name) return `Renamed a component to ${name}`;
   if (typeof instances === "number" && instances !== before.settings?.["instances"])
