@@ -1,3 +1,4 @@
+import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOf } from "#src/core/appearance/products-of.ts";
@@ -6,7 +7,7 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { importLogos } from "#src/io/logos/import-logos.ts";
 import { buildReportDiagram, toStandaloneSvg } from "#src/io/report/report-diagram.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
-import { unpackDesign } from "#src/io/share-link/link.ts";
+import { linkedView, unpackDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { createBackgroundAnalyzer } from "./background-analyzer.ts";
 
@@ -19,6 +20,7 @@ async function renderEmbed(data: string): Promise<string> {
   const read = unpackDesign(data, kindDirectory);
   if (!read.ok) return read.problem;
   const design = read.value;
+  const diagram = diagramOf(design, linkedView(data, design));
   document.title = design.name;
   const [report, logos] = await Promise.all([
     createBackgroundAnalyzer({ nowMs: () => Date.now() })(design),
@@ -26,13 +28,13 @@ async function renderEmbed(data: string): Promise<string> {
   ]);
   if (report === null) return `${design.name} can't be analyzed in its current state.`;
   const show = async (isExpanded: boolean): Promise<void> => {
-    const image = buildReportDiagram({ design, catalog, report, logos }, design.name, isExpanded);
+    const image = buildReportDiagram({ design: diagram, catalog, report, logos }, design.name, isExpanded);
     const src = URL.createObjectURL(new Blob([await toStandaloneSvg(image)], { type: "image/svg+xml" }));
     URL.revokeObjectURL(document.querySelector("img")?.src ?? "");
     document.querySelector("main")?.replaceChildren(Object.assign(new Image(), { src, alt: image.alt }));
   };
   await show(false);
-  if (collapsedViewOf(design).members.size > 0) addExpandButton(show);
+  if (collapsedViewOf(diagram).members.size > 0) addExpandButton(show);
   return `${design.name}. ${verdictOf({ design, report })}`;
 }
 

@@ -12,7 +12,7 @@ import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
-import { unpackDesign } from "#src/io/share-link/link.ts";
+import { linkedView, unpackDesign } from "#src/io/share-link/link.ts";
 import styles from "./application.module.css";
 import { Editor } from "./editor-screen.tsx";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
@@ -50,15 +50,16 @@ const touchSlots: EditorSlots = {
 /** Shows the design in a share link, with metrics. Nothing is stored unless the user saves a copy. */
 export function SharedScreen({ data }: { readonly data: string }) {
   const read = useMemo(() => unpackDesign(data, kindDirectory), [data]);
-  if (read.ok) return <SharedDesign design={read.value} />;
+  if (read.ok) return <SharedDesign design={read.value} data={data} />;
   return <OpenErrorScreen title="Can't open this link">{read.problem}</OpenErrorScreen>;
 }
 
-function SharedDesign({ design }: { readonly design: Design }) {
+function SharedDesign({ design, data }: { readonly design: Design; readonly data: string }) {
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const isSmallTouchScreen = useMedia(smallTouchScreenQuery);
   useEffect(() => {
     const { session, close } = openMirrorSession("shared", design, "Opened from a link");
+    session.openView(linkedView(data, design));
     const actions = createActionRegistry();
     actions.register([
       ...sessionActions(session),
@@ -74,7 +75,7 @@ function SharedDesign({ design }: { readonly design: Design }) {
     ]);
     setEditor({ session, actions });
     return close;
-  }, [design]);
+  }, [design, data]);
   return editor === null ? null : (
     <EditorContext value={editor}>
       <SessionFieldProvider>

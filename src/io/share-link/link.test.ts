@@ -3,8 +3,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { exportTestDesigns, manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
-import { linkLimits, packDesign, unpackDesign, withoutNotes } from "./link.ts";
+import { linkedView, linkLimits, packDesign, unpackDesign, withoutNotes } from "./link.ts";
 import { repairFragment } from "./repair-fragment.ts";
 
 function openLink(data: string): string {
@@ -15,13 +17,15 @@ function openLink(data: string): string {
 const linkOf = (text: string) => `d1.${deflateRawSync(text).toString("base64url")}`;
 const validLink = packDesign(manyScriptsDesign());
 
-test("every design round-trips through a share link that is short enough for chat apps", async () => {
+test("every design round-trips through a share link, which fits in a chat without either its views or its notes", async () => {
   for (const design of await exportTestDesigns()) {
     for (const sent of [design, withoutNotes(design)]) {
       const data = packDesign(sent);
       expect(openLink(data)).toBe(printDesignFile(sent));
-      expect(data.length, design.name).toBeLessThan(linkLimits.chats);
+      expect(data.length, design.name).toBeLessThan(linkLimits.documents);
     }
+    for (const sent of [{ ...design, views: new Map() }, withoutNotes(design)])
+      expect(packDesign(sent).length, design.name).toBeLessThan(linkLimits.chats);
   }
 });
 
@@ -36,6 +40,26 @@ test("a share link keeps the zone count and the discount", () => {
   expect(unpackDesign(link, kindDirectory)).toMatchObject({ value: fields });
 });
 
+const withViews = { ...manyScriptsDesign(), views: indexById([{ id: "reads" }, { id: "写入." }]) };
+const viewLink = packDesign(withViews, "写入.");
+
+test("a share link opens on its view, or on the main diagram if it names none that exists", () => {
+  expect(openLink(viewLink)).toBe(printDesignFile(withViews));
+  expect(linkedView(`${viewLink}).`, withViews)?.id).toBe("写入.");
+  const plain = packDesign(withViews);
+  expect(packDesign(withViews, "deleted")).toBe(plain);
+  for (const suffix of ["", "/view0", "/view3", "/other"])
+    expect(linkedView(plain + suffix, withViews)).toBeUndefined();
+});
+
+test("withoutNotes removes the same annotations from a view as from the main diagram", () => {
+  const design = whiteboardDesign();
+  const view = { id: "copy", annotations: [...design.annotations.values()] };
+  const sent = withoutNotes({ ...design, views: indexById([view]) });
+  expect(sent.annotations.size).toBeLessThan(design.annotations.size);
+  expect(sent.views.get("copy")?.annotations).toEqual([...sent.annotations.values()]);
+});
+
 const encodeAll = (text: string) => text.replace(/[^a-z\d]/gi, (char) => `%${char.charCodeAt(0).toString(16)}`);
 
 test.each<[string, (text: string) => string]>([
@@ -48,6 +72,7 @@ test.each<[string, (text: string) => string]>([
   ["a tracking parameter", (text) => `${text}?utm_source=chat`],
 ])("a link survives %s", (_, mangle) => {
   expect(openLink(mangle(validLink))).toBe(openLink(validLink));
+  expect(linkedView(repairFragment(mangle(`/shared/${viewLink}`)), withViews)?.id).toBe("写入.");
   const invitation = "/together/room--id_0123456789.key-_0123456789/Ada";
   expect(repairFragment(mangle(invitation))).toBe(invitation);
 });

@@ -4,8 +4,10 @@ import type { Annotation, Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { withViewFields } from "#src/core/design/views/prune-views.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
-import { mapValues } from "#src/core/util/collections.ts";
+import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decompress } from "../png-design.ts";
 import { repairFragment } from "./repair-fragment.ts";
@@ -17,12 +19,19 @@ const maxBytes = 5_000_000;
 /** The longest URL, in characters, that each medium delivers intact. */
 export const linkLimits = { mail: 2000, chats: 3900, documents: 8000 } as const;
 
-/** Encodes a design as the payload of a share link. */
-export function packDesign(design: Design): string {
+/** Encodes a design as the payload of a share link, which opens on the given view or else on the main diagram. */
+export function packDesign(design: Design, viewId = ""): string {
   const packed = deflateSync(new TextEncoder().encode(JSON.stringify(designToValue(design))), { level: 9 });
   const text = toBase64(packed).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  // A number survives chat apps better than an ID, which can have any letter and end with punctuation.
+  const viewNumber = [...design.views.keys()].indexOf(viewId) + 1;
   // Apps leave trailing punctuation out of a link. "AA" is a zero byte after the stream's end, which decoders ignore.
-  return `${encodingPrefix}${text}${/[-_]$/.test(text) ? "AA" : ""}`;
+  return `${encodingPrefix}${text}${/[-_]$/.test(text) ? "AA" : ""}${viewNumber > 0 ? `/view${viewNumber}` : ""}`;
+}
+
+/** Returns the view that a payload opens on, if the design has it. */
+export function linkedView(payload: string, design: Design): View | undefined {
+  return [...design.views.values()][Number(/\/view(\d+)/.exec(payload)?.[1]) - 1];
 }
 
 /** Decodes a share link's payload. Returns the design or a one-sentence error message. */
@@ -47,15 +56,21 @@ export function unpackDesign(payload: string, kinds: KindDirectory): Result<Desi
 
 /** Removes notes, images, and other documentation to shorten a link. Metrics and risks don't change. */
 export function withoutNotes(design: Design): Design {
-  const isNote = (id: string) => ["note", "image"].includes(design.annotations.get(id)?.type ?? "");
-  const isRetained = ({ id, ends = [] }: Annotation) =>
-    !isNote(id) && !ends.some((end) => "at" in end && isNote(end.at));
   return {
     ...omit(omit(design, "about"), "text"),
     nodes: mapValues(design.nodes, (node) => omit(omit(node, "reason"), "failureAnswers")),
-    annotations: new Map([...design.annotations].filter(([, annotation]) => isRetained(annotation))),
+    annotations: indexById(omitNotes([...design.annotations.values()])),
+    views: mapValues(design.views, (view) => withViewFields(view, { annotations: omitNotes(view.annotations) })),
     decisions: new Map([...design.decisions].filter(([, { accepts }]) => accepts !== undefined)),
     endpoints: mapValues(design.endpoints, (endpoint) => omit(endpoint, "summary")),
     images: new Map(),
   };
+}
+
+/** Removes one diagram's notes and images, and the arrows that are attached to them. */
+function omitNotes(annotations: readonly Annotation[] = []): readonly Annotation[] {
+  const notes = new Set(idsOf(annotations.filter(({ type }) => type === "note" || type === "image")));
+  return annotations.filter(
+    ({ id, ends = [] }) => !notes.has(id) && !ends.some((end) => "at" in end && notes.has(end.at)),
+  );
 }

@@ -1,4 +1,8 @@
 import { useMemo, useState } from "react";
+import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { pruneViews } from "#src/core/design/views/prune-views.ts";
+import { mainViewName } from "#src/core/design/views/view.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { RemoteSetupLink } from "#src/editor/shared/public-link.tsx";
@@ -9,8 +13,9 @@ import {
   readTeamUrl,
   useConfiguredUrl,
 } from "#src/editor/shared/team-url.ts";
-import { useDesign } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useDiagram } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { linkLimits, packDesign, withoutNotes } from "#src/io/share-link/link.ts";
@@ -21,12 +26,18 @@ import styles from "./share.module.css";
 import { copyHandler, ShareButtons } from "./share-buttons.tsx";
 
 export function LinkTab() {
-  const fullDesign = useDesign();
+  const stored = useDesign();
+  // These views include an open view that isn't saved.
+  const { views, shown } = useDiagram();
+  const [viewId, setViewId] = useState(shown?.view.id ?? "");
   const [withNotes, setWithNotes] = useState(true);
   const [enteredUrl, setEnteredUrl] = useState(readTeamUrl);
   const configuredUrl = useConfiguredUrl();
-  const design = useMemo(() => (withNotes ? fullDesign : withoutNotes(fullDesign)), [fullDesign, withNotes]);
-  const data = useMemo(() => (design.images.size > 0 ? null : packDesign(design)), [design]);
+  const design = useMemo(() => {
+    const whole = pruneViews({ ...stored, views });
+    return withNotes ? whole : withoutNotes(whole);
+  }, [stored, views, withNotes]);
+  const data = useMemo(() => (design.images.size > 0 ? null : packDesign(design, viewId)), [design, viewId]);
   const teamBaseUrl = configuredUrl ?? parseBaseUrl(enteredUrl);
   const baseUrl = teamBaseUrl ?? new URL(".", location.href).href;
   const link = `${baseUrl}${sharedHash}${data}`;
@@ -34,7 +45,7 @@ export function LinkTab() {
   const fitsInLink = data !== null && link.length <= linkLimits.documents;
   return (
     <>
-      <DiagramPreview design={design} withVerdict />
+      <DiagramPreview design={diagramOf(design, design.views.get(viewId))} withVerdict />
       {isLocalhost && configuredUrl === null && (
         <TextField
           label="Your team's Plimsoll URL"
@@ -75,6 +86,17 @@ export function LinkTab() {
         </Banner>
       )}
       <div className={styles["options"]}>
+        {views.size > 0 && (
+          <SelectField
+            label="Opens on"
+            value={viewId}
+            options={[
+              { value: "", label: mainViewName },
+              ...Array.from(views.values(), (view) => ({ value: view.id, label: recordName(view) })),
+            ]}
+            onChange={setViewId}
+          />
+        )}
         <SwitchField label="Include notes and rationale" checked={withNotes} onChange={setWithNotes} />
       </div>
       <ShareButtons
