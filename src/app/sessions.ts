@@ -6,6 +6,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type { AnalysisEngine, StorageResult } from "#src/editor/session/ports.ts";
+import { jsonItem } from "#src/editor/storage/json-item.ts";
 import { loadMetricsVisibility, saveMetricsVisibility } from "#src/editor/storage/metrics-visibility-storage.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
 import { createBackgroundAnalysisEngine } from "#src/editor/workers/background-analysis-engine.ts";
@@ -54,7 +55,11 @@ export async function openDesign(id: string): Promise<StorageResult<OpenDesign>>
     openAsNew: (other) => void openAsNew(other),
     metricsVisibility: loadMetricsVisibility(id),
   });
-  session.store.subscribe(({ designId, metricsVisibility }, before) => {
+  // Each browser tab remembers its open view, so that a reload stays on it.
+  const lastView = jsonItem(() => sessionStorage, `plimsoll.view ${id}`);
+  session.openView(session.getDesign().views.get(String(lastView.read())));
+  session.store.subscribe(({ designId, metricsVisibility, diagram: { shown } }, before) => {
+    if (shown !== before.diagram.shown) lastView.write(shown?.view.id ?? null);
     if (metricsVisibility !== before.metricsVisibility || designId !== before.designId)
       saveMetricsVisibility(designId, metricsVisibility);
   });

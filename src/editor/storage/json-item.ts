@@ -12,7 +12,7 @@ export function jsonItem(getStore: () => WebStore, key: string) {
       }
     },
     /** Null deletes the value. Returns false if the store is full or blocked. */
-    write(value: object | null): boolean {
+    write(value: object | string | null): boolean {
       try {
         if (value === null) getStore().removeItem(key);
         else getStore().setItem(key, JSON.stringify(value));
