@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
+import { visiblePart } from "#src/core/design/views/view.ts";
+import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
+import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
+
+test.each(["social-feed", "slow-backend", "microservices-platform", "notifications", "payment-on-ramp"])(
+  "each view of %s is a subset with a complete layout and no overlaps",
+  async (id) => {
+    const design = await templateDesign(id);
+    const report = reportOf(design);
+    expect([2, 3]).toContain(design.views.size);
+    for (const view of design.views.values()) {
+      const diagram = diagramOf(design, view);
+      expect(diagram.shown?.hidden.size, view.id).toBeGreaterThan(0);
+      expect(withDiagramLayout(design, view, diagram)).toEqual(view);
+      expect(findLayoutErrors(visiblePart(diagram), report, 0.85).errors, view.id).toEqual([]);
+    }
+  },
+);
