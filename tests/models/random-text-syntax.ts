@@ -26,6 +26,7 @@ const amounts = [
 const phrases = [
   ...[": on write", ": 10%", ": x3 async", ": batch 1000", ": on miss", ': "POST 10%"', "always", "insert"],
   ...["calls", "reads from", "publishes to", "consumes from", "and", "(dynamodb)", "(worker)", "(uses redis)"],
+  ...["view", "\nview Data {", "\nview Data { api, pg }", "journey"],
 ];
 const names = [
   ..."redis api pg lb kafka worker eu-west vpc fans shop API Redis Pg C# cache:6379 __proto__ constructor".split(" "),

@@ -1,9 +1,15 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { childrenOf } from "#src/core/design/queries.ts";
+import { withViewFields } from "#src/core/design/views/prune-views.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { editText } from "#src/io/live-text/live-text.ts";
+import { updateText } from "#src/io/live-text/update-text.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";
@@ -33,6 +39,12 @@ const name = fc
         "a calls b",
         "[a]",
         "DB 5GB",
+        "view layer",
+        "journey Buy",
+        "a, b",
+        'say "hi" # 1',
+        "two\nlines",
+        "PostgreSQL",
       ),
     },
     { weight: 2, arbitrary: fc.string({ minLength: 1, maxLength: 12 }) },
@@ -147,6 +159,38 @@ export function checkTypedLines(options: Options): void {
 
 export function checkWrittenDesigns(options: Options): void {
   fc.assert(fc.property(oddlyNamedDesign, expectRoundTrip), options);
+}
+
+const designWithViews: fc.Arbitrary<Design> = oddlyNamedDesign.chain((design) => {
+  const ids = [...design.nodes.keys()];
+  const view = fc.record({
+    name,
+    members: fc.shuffledSubarray(ids),
+    journey: fc.constantFrom(undefined, ...design.journeys.keys()),
+    group: fc.constantFrom(undefined, ...Array.from(design.nodes.values(), ({ parent }) => parent)),
+    excluded: fc.subarray(ids, { maxLength: 1 }),
+  });
+  return fc.array(view, { minLength: 1, maxLength: 3 }).map((views) => ({
+    ...design,
+    views: indexById(views.map((fields, index) => withViewFields({ id: `v${index}` }, fields))),
+  }));
+});
+
+/** Checks that views show the same components after an export, and in the text of the pane. */
+export function checkViews(options: Options): void {
+  const property = fc.property(designWithViews, (design) => {
+    const contentsOf = ({ views }: Design) =>
+      Array.from(views.values(), (view) => ({
+        name: view.name,
+        cards: [...shownNodeIds(design, view)].filter((id) => childrenOf(design, id).length === 0).sort(),
+      }));
+    const exported = writeTextSyntax(design);
+    expect(contentsOf(sketchFrom(exported)), exported).toEqual(contentsOf(design));
+    const { text, design: read } = updateText(design);
+    expect(contentsOf(read), text).toEqual(contentsOf(design));
+    expect(editText(design, `${text}\n# comment`).design.views, text).toEqual(design.views);
+  });
+  fc.assert(property, options);
 }
 
 export function checkTypedSketches(options: Options): void {

@@ -1,5 +1,6 @@
 import type { Extension } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
+import { visiblePart } from "#src/core/design/views/view.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -24,8 +25,11 @@ export function linkedSelection(session: Session): Extension {
   function followCursor({ state, transactions }: ViewUpdate): void {
     if (!transactions.some((transaction) => transaction.isUserEvent("select"))) return;
     const items = state.field(textViewField).items.filter(isAt(state.selection.main.head));
-    // Selecting a hidden item would expand its group, which is an edit.
-    const ids = items.map(({ id }) => displayedGroups(session).shownAs.get(id) ?? id);
+    const visible = visiblePart(session.getDiagram());
+    // Selecting a hidden item would leave the view, or expand its group, which is an edit.
+    const ids = items
+      .filter(({ table, id }) => visible[table].has(id))
+      .map(({ id }) => displayedGroups(session).shownAs.get(id) ?? id);
     // The session ignores the IDs that belong to the other table.
     session.select(ids, ids);
     if (ids.length > 0) uiStore(session).set(revealedSlice, ids);

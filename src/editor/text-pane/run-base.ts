@@ -2,8 +2,8 @@ import { applyChange, type Change, diffDesigns, type RecordChange } from "#src/c
 import type { Design } from "#src/core/design/document.ts";
 import { mergeWording } from "#src/io/live-text/merge-wording.ts";
 
-function recordsOf({ nodes, edges, journeys }: Change): readonly RecordChange<object>[] {
-  return [nodes, edges, journeys].flatMap((table) => [...(table?.records ?? [])]);
+function recordsOf({ nodes, edges, journeys, views }: Change): readonly RecordChange<object>[] {
+  return [nodes, edges, journeys, views].flatMap((table) => [...(table?.records ?? [])]);
 }
 
 /** Whether typing has removed records and added no component, as after the first half of a cut and paste. */

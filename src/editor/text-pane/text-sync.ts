@@ -1,7 +1,9 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
+import { withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
 import { applyChange, diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { definedFields, idsOf } from "#src/core/util/collections.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -39,6 +41,7 @@ interface Run {
   readonly id: number;
   readonly base: Design;
   readonly area: PlacementArea;
+  readonly openView: View | undefined;
   /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
   revert: ChangeSet;
   /** The design before the run's undo step. After a cut, `base` is older. */
@@ -140,14 +143,18 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
   function runOf({ runId: id, changes }: Batch): Run {
     // An occurrence that followed a rename can't be reverted once the user edits it.
     run?.revert.iterChangedRanges((from, to) => {
-      if (changes.touchesRange(from, to)) run = null;
+      // A view's new line can start at the caret, and typing there doesn't edit it.
+      const start = settled.sliceString(from, to).startsWith("\n") ? from + 1 : from;
+      if (changes.touchesRange(start, to)) run = null;
     });
     if (run?.id === id) return run;
     // Pasting a line that was just cut restores its components with their IDs, positions, and styles.
     const base = run?.revert.empty && isCut(run.base, design) ? run.base : getState().design;
+    const { diagram } = getState();
+    const openView = diagram.shown && withDiagramLayout(design, diagram.shown.view, diagram);
     // The canvas is only narrow while the pane is open, so its shape mustn't decide the layout.
-    const area = definedFields({ center: uiStore(session).get(placementAreaSlice)?.().center });
-    return { id, base, start: design, area, revert: ChangeSet.empty(settled.length) };
+    const area = openView ? {} : definedFields({ center: uiStore(session).get(placementAreaSlice)?.().center });
+    return { id, base, start: design, area, openView, revert: ChangeSet.empty(settled.length) };
   }
 
   async function applyBatch(batch: Batch): Promise<void> {
@@ -155,7 +162,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const current = runOf(batch);
     const text = batch.changes.apply(settled);
     const typed = current.revert.map(batch.changes).apply(text).toString();
-    const { design: edited, view } = await engine.editText(current.base, typed, current.area);
+    const { design: edited, view } = await engine.editText(current.base, typed, current.area, false, current.openView);
     // If nothing could be applied, the design still has its old lines, which might be outdated.
     const wording = sameJson(edited.text, current.base.text)
       ? (await engine.showText(edited)).text

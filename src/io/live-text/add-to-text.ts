@@ -20,7 +20,7 @@ function statementAt({ text, mentions, blocks }: Reading, offset: number): TextR
 export const endOfStatement = (reading: Reading, offset: number): number => statementAt(reading, offset).to;
 
 /** Adds lines after the last component outside a journey block, or at the end. */
-function addLines(reading: Reading, lines: readonly string[], atEnd = false): readonly Patch[] {
+export function addLines(reading: Reading, lines: readonly string[], atEnd = false): readonly Patch[] {
   const { text, mentions, blocks } = reading;
   const last = mentions.findLast(({ span }) => !atEnd && !blocks.some(({ at }) => contains(at, span.from)));
   const offset = endOfStatement(reading, last?.span.to ?? text.trimEnd().length);

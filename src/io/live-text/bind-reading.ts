@@ -1,5 +1,6 @@
 import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { fromFacts, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
@@ -64,6 +65,16 @@ export function bindReading(reading: Reading, design: Design, likelyIdOf: IdLook
     ({ source, name, guessed }) => `${source} ${guessed?.["operation"] ?? name}`,
     ({ source, operation = "read", route }) => `${source} ${operation} ${route === undefined}`,
   ]);
+  const contentsOf = ({ members = [], journey }: View) => ({
+    members: members.map(nodes),
+    ...(journey && { journey: journeys(journey) }),
+  });
+  const views = match<View>(own.views, contentsOf, design.views, [
+    ({ name, members }) => `${name} ${members}`,
+    nameKeyOf,
+    // The remaining views were renamed.
+    () => "",
+  ]);
 
   const withReferences = <Item extends object>(item: Item): Item =>
     fromFacts(mapReferences(toFacts(item), (table, id) => ({ nodes, journeys })[table](id))) as Item;
@@ -77,6 +88,7 @@ export function bindReading(reading: Reading, design: Design, likelyIdOf: IdLook
       ...own,
       nodes: bind(own.nodes, ({ id }) => ({ id: nodes(id) })),
       edges: bind(own.edges, (edge) => ({ id: edges(edge.id), ...endsOf(edge) })),
+      views: bind(own.views, (view) => ({ id: views(view.id), ...contentsOf(view) })),
       journeys: bind(own.journeys, ({ id, route }) => ({
         id: journeys(id),
         ...(route && {

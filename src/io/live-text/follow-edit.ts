@@ -13,6 +13,8 @@ interface Token {
   readonly mention?: NodeMention;
 }
 
+export const renamedNote = "Renamed on every line.";
+
 /** A larger edit counts as a replacement of the whole text. This bounds the time of a diff. */
 const maxEditLength = 2000;
 
@@ -86,7 +88,7 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
   const quickFix = { label: "Add a new component instead", at: span, replacement: `+${sliceOf(reading.text, span)}` };
   return {
     ...reading,
-    problems: [{ at: span, text: "Renamed on every line.", isNote: true, quickFix }, ...reading.problems],
+    problems: [{ at: span, text: renamedNote, isNote: true, quickFix }, ...reading.problems],
   };
 }
 
@@ -117,6 +119,7 @@ function withRenamedReferences(before: Reading, { text, design }: Reading): stri
 export function findHeldLines(before: Reading, after: Reading): ReadonlyMap<number, string> {
   const [old, next] = [before.design, after.design];
   const isLossy =
+    next.views.size < old.views.size ||
     [...old.nodes].some(([id, { name }]) => next.nodes.get(id)?.name !== name) ||
     factTables.some(
       (table) =>

@@ -4,14 +4,17 @@ import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import { pruneViews } from "#src/core/design/views/prune-views.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { titleIn } from "../with-wording.ts";
 import { findHints } from "./find-hints.ts";
-import { findHeldLines, readEdit } from "./follow-edit.ts";
+import { findHeldLines, readEdit, renamedNote } from "./follow-edit.ts";
 import { mergeReading } from "./merge-reading.ts";
 import { hasOpenBrace, readText } from "./read-text.ts";
-import { lineAt } from "./text-patches.ts";
+import { mergeViews, viewPatches } from "./sync-views.ts";
+import { applyPatches, lineAt, type Patch } from "./text-patches.ts";
 import type { Reading, TextEdit, TextView } from "./text-view.ts";
 import { updateText } from "./update-text.ts";
 
@@ -26,8 +29,15 @@ export function showText(design: Design): TextView {
 /**
  * Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems.
  * @param isLiteral for a file: a changed name doesn't rename its other occurrences
+ * @param open the view that new components join
  */
-export function editText(base: Design, typed: string, area: PlacementArea = {}, isLiteral = false): TextEdit {
+export function editText(
+  base: Design,
+  typed: string,
+  area: PlacementArea = {},
+  isLiteral = false,
+  open?: View,
+): TextEdit {
   const refuse = (text: string): TextEdit => ({
     design: base,
     view: { text: typed, items: [], hints: [], problems: [{ at: lineAt(typed, 0), text }] },
@@ -57,15 +67,30 @@ export function editText(base: Design, typed: string, area: PlacementArea = {}, 
   const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
 
-  const stored = after.text.split("\n");
+  const edited = pruneViews({ ...merged.value, views: mergeViews(base, before, after, open) });
+  const patches = isLiteral ? [] : viewPatches(after, edited);
+  const stored = applyPatches(after.text, patches).split("\n");
   const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);
   const design: Design = {
-    ...omit(merged.value, "text"),
+    ...omit(edited, "text"),
     name: (isNamedByText && titleIn(after.text)) || base.name,
     ...(after.text !== "" && { text: { lines: stored, ...definedFields({ ids: nonEmpty(after.ids ?? []) }) } }),
   };
-  const shown = stored.map((line, index) => (held.has(index) ? lines[index] : line)).join("\n");
-  return { design, view: toView(held.size === 0 ? after : readText(shown, design), design) };
+  const invalidLines = Array.from(held.keys(), (index) => ({
+    ...lineAt(after.text, after.text.split("\n", index + 1).join("\n").length),
+    text: lines[index] ?? "",
+  }));
+  return { design, view: toView(readPatched(after, [...invalidLines, ...patches], design), design) };
+}
+
+/** Keeps the note about a rename, unless the patches move its range. */
+function readPatched(reading: Reading, patches: readonly Patch[], design: Design): Reading {
+  if (patches.length === 0) return reading;
+  const next = readText(applyPatches(reading.text, patches), design);
+  const notes = reading.problems.filter(
+    ({ at, text }) => text === renamedNote && patches.every(({ from }) => from > at.to),
+  );
+  return { ...next, problems: [...notes, ...next.problems] };
 }
 
 function toView(reading: Reading, design: Design): TextView {

@@ -16,6 +16,7 @@ import {
   stripValues,
 } from "./restate-facts.ts";
 import { rewordFacts } from "./reword-facts.ts";
+import { addViews, restateViews, viewPatches } from "./sync-views.ts";
 import { applyPatches, insert, type Patch, remove, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";
@@ -49,7 +50,7 @@ export function updateText(design: Design): Reading {
 
 /** An export is written again, with its own title and notes. */
 function updateExport(reading: Reading, design: Design): Reading {
-  if (findDifferences(reading.design, design).length === 0) return reading;
+  if (findDifferences(reading.design, design).length + viewPatches(reading, design).length === 0) return reading;
   const { declarations, notes } = reading.parsed;
   const byName = keyBy([...design.nodes.values()], recordName);
   const comments = [...(declarations?.notes ?? []), ...notes].map((note, index): Annotation => {
@@ -92,6 +93,8 @@ function repair(start: Comparison): Comparison {
   const seen = new Set<string>();
   const steps: readonly Step[] = [
     (comparison) => (hasOpenBrace(comparison) ? [insert(comparison.text.length, "\n}")] : []),
+    // A deleted member is recognized only while another line still has it.
+    (comparison) => restateViews(comparison, comparison.wanted),
     addIds,
     removeExtras,
     removeExtras,
@@ -104,6 +107,7 @@ function repair(start: Comparison): Comparison {
     restateNodes,
     restateEdges,
     restateJourneys,
+    (comparison) => addViews(comparison, comparison.wanted),
     // A guessed type depends on everything else, so it's written only if nothing else changed.
     (comparison) => (seen.has(comparison.text) ? restateNodes(comparison, true) : []),
   ];

@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
@@ -70,7 +70,8 @@ export function writeName(design: Design, id: string): string {
     const name = nodeName(design, id);
     const key = normalizeForSearch(name);
     if (key === "" || namesakes.get(key)?.length !== 1) return `${quoteText(name)}@${id}`;
-    const isAmbiguous = baseNames.has(key) || syntaxLike.test(name);
+    const isViewLike = /^view\s/i.test(name) && kindDirectory.isContainer(design.nodes.get(id)?.kind ?? "");
+    const isAmbiguous = isViewLike || baseNames.has(key) || syntaxLike.test(name);
     const keepsSpelling = normalizeSpelling(name).toLowerCase() === name.toLowerCase();
     return !isAmbiguous && keepsSpelling && keepsName(name, name) ? name : quoteText(name);
   });

@@ -14,12 +14,12 @@ const maxNames = 3;
  * API".
  */
 export function formatUndoLabel(
-  { nodes, edges, journeys, annotations }: RecordBatch,
+  { nodes, edges, journeys, annotations, views = [] }: RecordBatch,
   design: Design,
   blocks: readonly Journey[],
 ): string {
   if (blocks.length > 0)
-    return `${blocks.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatJourneys(blocks)}`;
+    return `${blocks.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatRecords(blocks)}`;
   const nameOf = (id: string) => findById(nodes, id)?.name || design.nodes.get(id)?.name || id;
   const newNames = nodes.filter(({ id }) => !design.nodes.has(id)).map(({ id }) => nameOf(id));
   if (newNames.length > 0) return `Add ${formatNames(newNames)}`;
@@ -37,22 +37,28 @@ export function formatUndoLabel(
   const changed = new Set([...idsOf(nodes), ...journeys.map(({ source }) => source)]);
   if (changed.size > 0) return `Change ${formatNames([...changed].map(nameOf))}`;
   if (edges.length > 0) return `Change ${formatQuantity(edges.length, "connection")}`;
+  if (views.length > 0) return `Save ${formatRecords(views, "view")}`;
   return annotations.length === 0 ? "Change design settings" : `Add ${formatQuantity(annotations.length, "note")}`;
 }
 
-export function formatNotice({ nodes, edges }: RecordBatch, design: Design, blocks: readonly Journey[]): string {
+export function formatNotice(
+  { nodes, edges, views = [] }: RecordBatch,
+  design: Design,
+  blocks: readonly Journey[],
+): string {
   const nodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
   const edgeCount = edges.filter(({ id }) => !design.edges.has(id)).length;
   const added = blocks.filter(({ id }) => !design.journeys.has(id));
   const restated = blocks.filter(({ id }) => design.journeys.has(id));
   const unrated = added.filter(({ ratePerSecond, users }) => (ratePerSecond ?? users) === undefined);
   const items = [
-    added.length > 0 && formatJourneys(added),
+    added.length > 0 && formatRecords(added),
     nodeCount > 0 ? formatQuantity(nodeCount, "component") : edgeCount > 0 && formatQuantity(edgeCount, "connection"),
   ].filter((item) => item !== false);
   const sentences = [
-    restated.length > 0 && `Changed ${formatJourneys(restated)}.`,
+    restated.length > 0 && `Changed ${formatRecords(restated)}.`,
     items.length > 0 && `Added ${joinWithAnd(items)}.`,
+    views.length > 0 && `Saved ${formatRecords(views, "view")}.`,
     unrated.length > 0 && `Set a rate for ${formatNames(unrated.map(({ id, name = id }) => name))} under Journeys.`,
   ];
   return joinNonEmpty(sentences, " ") || "Updated the design.";
@@ -72,9 +78,9 @@ function isChanged({ id, kind, name, settings }: DesignNode, design: Design): bo
   return existing !== undefined && (existing.kind !== kind || existing.name !== name || existing.settings !== settings);
 }
 
-function formatJourneys(journeys: readonly Journey[]): string {
-  const [first, second] = journeys;
-  return first && !second ? `journey ${recordName(first)}` : formatQuantity(journeys.length, "journey");
+function formatRecords(records: readonly Pick<Journey, "id" | "name">[], noun = "journey"): string {
+  const [first, second] = records;
+  return first && !second ? `${noun} ${recordName(first)}` : formatQuantity(records.length, noun);
 }
 
 function formatNames(names: readonly string[]): string {
@@ -87,7 +93,7 @@ function formatNames(names: readonly string[]): string {
  * eu-west".
  */
 export function summarizePlan(
-  { nodes, edges, annotations, requirements, prices }: RecordBatch,
+  { nodes, edges, annotations, requirements, prices, views = [] }: RecordBatch,
   design: Design,
   first: Mention | undefined,
   blocks: readonly Journey[],
@@ -110,8 +116,8 @@ export function summarizePlan(
   );
   const sources = formatNames(nodeNames(design, unique(kept.map(({ source }) => source))));
   const journeys = [
-    ...(added.length > 0 ? [`Adds ${formatJourneys(added)}`] : []),
-    ...(restated.length > 0 ? [`${added.length > 0 ? "changes" : "Changes"} ${formatJourneys(restated)}`] : []),
+    ...(added.length > 0 ? [`Adds ${formatRecords(added)}`] : []),
+    ...(restated.length > 0 ? [`${added.length > 0 ? "changes" : "Changes"} ${formatRecords(restated)}`] : []),
     ...(kept.length > 0 ? [`keeps ${formatQuantity(kept.length, "existing journey")} from ${sources}`] : []),
   ];
   return [
@@ -119,6 +125,7 @@ export function summarizePlan(
     ...(newNodeCount > 0 ? [formatQuantity(newNodeCount, "new component")] : []),
     ...(newEdges > 0 ? [formatQuantity(newEdges, "connection")] : []),
     ...into,
+    ...views.map((view) => `${design.views.has(view.id) ? "changes" : "new"} view ${recordName(view)}`),
     ...(changes > 0 ? [formatQuantity(changes, "change")] : []),
     ...(requirements || prices ? ["design settings"] : []),
     ...(annotations.length > 0 ? [formatQuantity(annotations.length, "note")] : []),

@@ -120,10 +120,10 @@ export function similarJourneyName(design: Pick<Design, "journeys"> | undefined,
   return findClosestMatch(wanted, names);
 }
 
-/** Returns true if the text ends inside a journey block. */
+/** Returns true if the text ends inside a journey or view block. */
 export function endsInJourneyBlock(text: string): boolean {
   return (
-    /(?:^|[\n;}])[ \t]{0,16}journey\b[^\n;]{0,400}\{$/i.test(text.slice(0, text.lastIndexOf("{") + 1)) &&
+    /(?:^|[\n;}])[ \t]{0,16}(?:journey|view)\b[^\n;]{0,400}\{$/i.test(text.slice(0, text.lastIndexOf("{") + 1)) &&
     text.lastIndexOf("}") < text.lastIndexOf("{")
   );
 }

@@ -39,7 +39,7 @@ export function parsePastedText(text: string, design?: Design): PastedText | nul
   });
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
-  if (!isDiagram && !isList(lines) && !hasJourneyBlock(text, design)) return null;
+  if (!isDiagram && !isList(lines) && !hasBlock(text, design)) return null;
   const statements = unfenced.filter((line) => !isSentence(line));
   const wording = statements.join("\n").trim();
   const parsed = { ...parseTextSyntax(wording, design), wording };
@@ -56,8 +56,10 @@ export function isSentence(line: string): boolean {
   return isLong || /[?!:]\s*$/.test(line) || (arrows.length === 0 && / \S{1,40}\.\s*$/.test(line));
 }
 
-function hasJourneyBlock(text: string, design: Design | undefined): boolean {
-  return /^journey\b/im.test(text) && parseTextSyntax(text, design).journeys !== undefined;
+function hasBlock(text: string, design: Design | undefined): boolean {
+  if (!/^(?:journey|view)\b/im.test(text)) return false;
+  const { journeys, views } = parseTextSyntax(text, design);
+  return (journeys ?? views) !== undefined;
 }
 
 function isList(lines: readonly string[]): boolean {

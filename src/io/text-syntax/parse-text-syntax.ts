@@ -2,12 +2,13 @@ import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { definedFields, hasKeys, indexById } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, indexById, nonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
 import { takeExactHeader, takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
+import { takeView } from "./parse-view.ts";
 import type {
   Amounts,
   Fact,
@@ -16,6 +17,7 @@ import type {
   ParsedNode,
   ParsedNote,
   ParsedText,
+  ParsedView,
   ParseWarning,
   TextRange,
 } from "./parsed-text.ts";
@@ -31,7 +33,6 @@ const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
 const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}\)){1,200},[^()\n]{0,200}))/y;
 
 const arrowStart = /^[^\r\n;,#]/;
-
 const continuation = /^[^\r\n;#]/;
 
 export const missingBrace = "Add the closing brace.";
@@ -67,6 +68,7 @@ class TextSyntaxParser {
   readonly #journeys: ParsedJourney[] = [];
   /** The open journey block. It's added to `#journeys` when it closes. */
   #journey: (ParsedJourney & { exactCallers: number[]; sourceIndex?: number }) | null = null;
+  readonly #views: ParsedView[] = [];
   readonly #facts: Fact[] = [];
   readonly #notes: ParsedNote[] = [];
   readonly #warnings: ParseWarning[] = [];
@@ -108,13 +110,14 @@ class TextSyntaxParser {
       this.#close();
       this.#endChain();
     }
-    const journeys = this.#journeys.length > 0 && { journeys: this.#journeys };
-    const facts = this.#facts.length > 0 && { facts: this.#facts };
     return {
       nodes: this.#nodes,
       arrows: this.#arrows,
-      ...journeys,
-      ...facts,
+      ...definedFields({
+        journeys: nonEmpty(this.#journeys),
+        facts: nonEmpty(this.#facts),
+        views: nonEmpty(this.#views),
+      }),
       notes: this.#notes,
       warnings: this.#warnings,
     };
@@ -161,7 +164,10 @@ class TextSyntaxParser {
   }
 
   #name(): void {
-    if (this.#openJourney() || this.#bracket() || this.#verb()) return;
+    const view = this.#scope.chain.isEmpty ? takeView(this.#cursor) : null;
+    if (view) this.#views.push(view);
+    if (view?.isOpen) this.#warnings.push({ at: view.at, text: missingBrace });
+    if (view || this.#openJourney() || this.#bracket() || this.#verb()) return;
     const previous = this.#nodes.at(-1);
     const follows = this.#isAfterComma || this.#closedListSize > 0;
     const hasLayout = (previous?.shards ?? previous?.partitions ?? previous?.replicas) !== undefined;

@@ -186,6 +186,24 @@ export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecon
   readonly exactCallers: readonly number[];
 }
 
+export interface ViewMember {
+  readonly at: TextRange;
+  readonly name: string;
+  /** Set for `"API"@api-2`. */
+  readonly id: string | undefined;
+  readonly isJourney: boolean;
+}
+
+export interface ParsedView {
+  /** From the keyword to the closing brace. */
+  readonly at: TextRange;
+  readonly name: string;
+  readonly members: readonly ViewMember[];
+  readonly comments: readonly string[];
+  /** True if the text ends before the closing brace. */
+  readonly isOpen: boolean;
+}
+
 export interface ParsedNote {
   readonly at: TextRange;
   readonly text: string;
@@ -223,6 +241,7 @@ export interface ParsedText {
   readonly nodes: readonly ParsedNode[];
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
+  readonly views?: readonly ParsedView[];
   readonly declarations?: ParsedDeclarations;
   /** Facts about the whole design, as in "design (3 zones)". */
   readonly facts?: readonly Fact[];

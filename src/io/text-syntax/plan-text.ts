@@ -23,6 +23,7 @@ import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
 import { planRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
+import { planViews } from "./plan-views.ts";
 import { routeChains } from "./route-chains.ts";
 import { withExistingNames } from "./unknown-amount.ts";
 
@@ -125,7 +126,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
       isNew: added.has(node),
     }),
   );
-  const drawn = draft.changes(design);
+  const drawn: RecordBatch = { ...draft.changes(design), views: planViews(parsed, draft, nameIndex, warn) };
   const isEmpty = Object.values(drawn).every((records) => records.length === 0);
   return {
     drawn,

@@ -20,4 +20,5 @@ export const syntaxExamples: readonly (readonly [meaning: string, example: strin
   ["Type or product", "orders (dynamodb)"],
   ["Group", "eu-west { api -> db }"],
   ["Journey", "journey Pay: writes 9/s { app -> api }"],
+  ["View", "api -> db; view Data { db }"],
 ];

@@ -7,6 +7,7 @@ import {
   checkDamagedExports,
   checkTypedLines,
   checkTypedSketches,
+  checkViews,
   checkWrittenDesigns,
 } from "#tests/models/text-syntax-properties.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -24,6 +25,10 @@ test("random designs round-trip through the text syntax", () => {
 
 test("random designs with advanced settings round-trip through the text syntax", () => {
   checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 100, full: 5000 }) });
+});
+
+test("views keep their names and members in both writers' text", () => {
+  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 100, full: 5000 }) });
 });
 
 test("a damaged export opens, or gives an error with its line", () => {
@@ -68,6 +73,10 @@ describe("parsing takes linear time", () => {
     "a b ",
     "journey ",
     "journey a 1/s {",
+    "view a ",
+    "view a {",
+    "view a { b }\n",
+    'view "a" { " #\n',
     "(a,",
     "[",
     "[a] ",

@@ -23,15 +23,15 @@ import {
   writeJson,
 } from "./declarations/record-facts.ts";
 import { encodeLineBreaks } from "./quoted-text.ts";
-
-const maxLineLength = 100;
+import { maxLineLength, writeView } from "./write-view.ts";
 
 /**
  * Writes a design as declarations, which open as the same components, connections, and journeys without inference.
  * @param isBrief leaves out guessed settings, IDs, rationales, and data sources, so the reader infers the settings again
  */
 export function writeTextSyntax(design: Design, { isBrief = false } = {}): string {
-  return new DesignWriter(design, isBrief).text();
+  const views = Array.from(design.views.values(), (view) => `${writeView(design, view)}\n`);
+  return [new DesignWriter(design, isBrief).text(), ...views].join("\n");
 }
 
 /**
@@ -44,7 +44,7 @@ export function writeSelectionAsText(design: Design, ids: Iterable<string>): str
   const tables = { nodes: indexById(nodes), edges: indexById(edges), annotations: indexById(annotations) };
   const journeys = [...withExplicitRates(design).journeys.values()].filter(({ source }) => tables.nodes.has(source));
   const selection = { ...design, ...tables, journeys: indexById(journeys), requirements: {}, prices: {} };
-  return writeTextSyntax(selection, { isBrief: true });
+  return new DesignWriter(selection, true).text();
 }
 
 /** Returns a sentence about the parts of a design that affect a result but have no text syntax, or null. */

@@ -8,6 +8,7 @@ import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
 import { canvasTables } from "../queries.ts";
 import { requirementsSchema } from "../requirements.ts";
+import type { View } from "../views/view.ts";
 import { applyIfValid, checkRecord } from "./command-result.ts";
 import type { Identified, ParsedRecord } from "./edit-record.ts";
 import { recordSchemas, tableOf } from "./edit-record.ts";
@@ -19,6 +20,7 @@ export interface RecordBatch extends Partial<Pick<Design, "requirements" | "pric
   readonly edges: readonly DesignEdge[];
   readonly journeys: readonly Journey[];
   readonly annotations: readonly Annotation[];
+  readonly views?: readonly View[];
 }
 
 /** Upserts all records from one quick add input atomically. */
@@ -37,6 +39,7 @@ export const upsertRecords: Command<{ readonly records: RecordBatch; readonly ki
     edges: upsertTable(design, "edges", records.edges, errors),
     journeys: upsertTable(design, "journeys", records.journeys, errors),
     annotations: upsertTable(design, "annotations", records.annotations, errors),
+    views: upsertTable(design, "views", records.views ?? [], errors),
   };
   for (const node of withPaths("nodes", records.nodes)) nodeCheck(changed, kinds)(node, errors);
   for (const edge of withPaths("edges", records.edges)) edgeCheck(changed)(edge, errors);
@@ -68,7 +71,9 @@ function upsertTable<Name extends BatchTable>(
   for (const { path, fields } of withPaths(table, items)) {
     after.set(fields.id, checkRecord(recordSchemas[table], fields, path, errors) ?? fields);
     const isTaken =
-      table !== "journeys" && canvasTables.some((other) => other !== table && design[other].has(fields.id));
+      table !== "journeys" &&
+      table !== "views" &&
+      canvasTables.some((other) => other !== table && design[other].has(fields.id));
     if (!isTaken) continue;
     const message = `The ID "${fields.id}" is already in use.`;
     errors.add({ code: "duplicate-id", path: [...path, "id"], message, expected: "a unique ID" });

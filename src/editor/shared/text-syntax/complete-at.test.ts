@@ -5,6 +5,7 @@ import { parseTextSyntax, quotedIfNeeded } from "#src/io/text-syntax/parse-text-
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { isFullSize } from "#tests/support/sample-size.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { completeAt } from "./complete-at.ts";
 
 /** Returns the text after each completion. "|" marks the caret, which is otherwise at the end. */
@@ -17,6 +18,7 @@ function completed(marked: string, design = emptyDesign(), isWholeDesign = false
 
 test.each([
   ["api ~> kafka -> ", "api ~> kafka -> Worker"],
+  ["vie", "view Name { }"],
   ["api -> red", "api -> Redis"],
   ["api -> dyn", "api -> DynamoDB"],
   ["api -> po|st->s3", "api -> PostgreSQL->s3"],
@@ -84,4 +86,10 @@ test("quotedIfNeeded quotes names that contain syntax characters or keywords", (
   for (const name of ["Search & rank, fast", "API x4", "a -> b", "Orders (postgres)", "x; y"]) {
     expect(quotedIfNeeded(name)).toBe(`"${name}"`);
   }
+});
+
+test("offers only existing components and journeys in a view", () => {
+  const design = sketchFrom("users reads 1k/s -> api -> redis");
+  expect(completed("view A { api, red| }", design)).toEqual(["view A { api, Redis }"]);
+  expect(completed("view A {\n  jou|\n}", design, true)).toEqual(['view A {\n  journey "Users: reads"\n}']);
 });

@@ -9,7 +9,14 @@ import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { ParsedNode, TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import { planNode } from "#src/io/text-syntax/plan-node.ts";
 import { plainKind, suggestNextNodes } from "../components/node-suggestions.ts";
-import { type Choice, callChoices, catalogChoices, choicesFor, journeyChoices } from "./completion-choices.ts";
+import {
+  type Choice,
+  callChoices,
+  catalogChoices,
+  choicesFor,
+  journeyChoices,
+  memberChoices,
+} from "./completion-choices.ts";
 import { parseLine } from "./parse-line.ts";
 
 export interface Completion extends Choice {
@@ -35,7 +42,8 @@ const maxChoices = 40;
 /** Each type, product, or name is checked with the parser, so these lists are shorter. */
 const maxNames = 8;
 /** Matches a setting's value, or else the position before a closing brace or at the end. */
-const placeholder = /(?<=^[^{]*: )(?:[\d$]|none)[^){]*(?=\)?$)|(?<=^timeout |^batch )\w+|^\d(?= retries)|(?=(?: \})?$)/;
+const placeholder =
+  /(?<=^[^{]*: )(?:[\d$]|none)[^){]*(?=\)?$)|(?<=^timeout |^batch |^view )\w+|^\d(?= retries)|(?=(?: \})?$)/;
 
 /**
  * Lists the completions at the caret, best first.
@@ -47,7 +55,10 @@ export function completeAt(text: string, caret: number, design: Design, isWholeD
   const tail = text.slice(caret);
   const otherText = text.slice(0, lineStart) + tail.replace(/.*/, "");
   const head = text.slice(lineStart, caret);
-  const [word, choices, closing = ""] = findCandidates({ head, otherText, design, isWholeDesign });
+  const [word, choices, closing = ""] = findCandidates(
+    { head, otherText, design, isWholeDesign },
+    text.slice(0, caret),
+  );
   const at = { from: caret - word.length, to: caret + tail.search(/(?![.-]?[\p{L}\d])/u) };
   const suffix = /^[^(\n]*[)}]/.test(tail) ? "" : closing;
   // A finished word has no list, so that Tab and the arrow keys keep their usual jobs.
@@ -77,8 +88,10 @@ function matching(word: string, choices: readonly Choice[]): readonly Choice[] {
 
 const none: Candidates = ["", []];
 
-function findCandidates(request: Request): Candidates {
+function findCandidates(request: Request, textBefore: string): Candidates {
   const { head, otherText, design, isWholeDesign } = request;
+  const member = /(?:^|[\n;]) *view [^{}>\n]+\{(?:[^{}>]*[,;\n])? *([^{}>,;\n]*)$/.exec(textBefore)?.[1];
+  if (member !== undefined) return [member, matching(member, memberChoices(design))];
   if (/^journey [^{]*$/i.test(head)) {
     const unwritten = journeyChoices(design).filter(({ title }) => !otherText.includes(`${title}:`));
     return [head, matching(head, unwritten), isWholeDesign ? " }" : ""];
@@ -100,7 +113,8 @@ function findCandidates(request: Request): Candidates {
   const caller = nodes[arrows.at(-1)?.from?.at(-1)?.nodeIndex ?? -1];
   if (word === "" && !/[>→⇢⇒,] $/.test(head)) return none;
   const followsLabel = nodes.at(-2)?.labelAt && head.endsWith(`, ${word}`);
-  return [word, [...matching(word, followsLabel ? callChoices : []), ...nameChoices(word, caller, request)]];
+  const keywords = /^view?$/.test(head) ? [{ title: "view", hint: "new view", insertText: "view Name { }" }] : [];
+  return [word, [...matching(word, followsLabel ? callChoices : keywords), ...nameChoices(word, caller, request)]];
 }
 
 /** Completes the longest ending of a label that starts an option, such as "on wr" in "charge on wr". */

@@ -10,6 +10,7 @@ import { once } from "#src/core/util/once.ts";
 import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { writeJourneyHeader } from "#src/io/text-syntax/write-amounts.ts";
+import { quoteMember } from "#src/io/text-syntax/write-view.ts";
 import { plainKind } from "../components/node-suggestions.ts";
 
 export interface Choice {
@@ -108,4 +109,12 @@ export function journeyChoices(design: Design): readonly Choice[] {
     const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(recordName(source))} -> `;
     return { title: `journey ${recordName(journey)}`, hint: "", kind: source.kind, insertText };
   });
+}
+
+/** Lists what a view's block can contain. */
+export function memberChoices({ nodes, journeys }: Design): readonly Choice[] {
+  return [
+    ...Array.from(nodes.values(), (node) => quoteMember(recordName(node))),
+    ...Array.from(journeys.values(), (journey) => `journey ${quoteMember(recordName(journey))}`),
+  ].map((title) => ({ title, hint: "in this design" }));
 }

@@ -33,3 +33,8 @@ test("covers the whole text, and keeps the color under an overlay", () => {
     { from: 14, to: 22, className: "warning", color: "var(--data)" },
   ]);
 });
+
+test("marks the keyword of a view but not a component's name", () => {
+  expect(textIn("compute", "view Data {")).toEqual(["view"]);
+  expect(textIn("compute", "view counter -> db")).toEqual([]);
+});

@@ -26,7 +26,7 @@ export function highlight(text: string, parsed: ParsedText, overlays: readonly H
 /** A later range paints over an earlier one. */
 function* colorLayers(
   text: string,
-  { nodes, arrows, notes, facts = [], journeys = [] }: ParsedText,
+  { nodes, arrows, notes, facts = [], journeys = [], views = [] }: ParsedText,
 ): Generator<Highlight> {
   /** Colors a range as values, except for the user's own words in it. */
   function* valuesAround(words: string, at: TextRange): Generator<Highlight> {
@@ -50,5 +50,6 @@ function* colorLayers(
     yield { ...at, color: purple };
     yield* valuesAround(name, { ...at, from: keywordEnd });
   }
+  for (const { at } of views) yield { ...at, to: at.from + "view".length, color: purple };
   for (const { at } of [...arrows, ...notes]) yield { ...at, color: gray };
 }
