@@ -116,7 +116,7 @@ export function addSchedules(
     const row = { id: `schedule:${source}`, title: name, reason: `Mean rate ${formatRate(ratePerSecond)}` };
     const fix = `To analyze its jobs, ${own[0] ? "set the rate of the" : "add a"} journey that starts at ${name}`;
     const isWanted = rate !== 0 && mayAdd(source) && hasTraffic(design) && draft.journeys.size < limits.journeys;
-    if (rate === null) rows.warn({ message: `Can't read the schedule of ${name}. ${fix}.`, ...(at && { at }) });
+    if (rate === null) rows.warn({ message: `Can't read the schedule of ${name}. ${fix}.`, at });
     else if (old?.ratePerSecond !== undefined && last !== ratePerSecond) {
       if (rows.change({ ...row, change: "changed" }, old.ratePerSecond === last && old.ranges === undefined))
         draft.journeys.set(old.id, { ...omit(old, "ranges"), ...fields });
@@ -180,7 +180,7 @@ function connectClient(
   const { entryPoint: reason = `Nothing else calls ${entries.length === 1 ? "it" : "them"}`, at } =
     added.get(first.id) ?? {};
   const title = `Calls from ${recordName(client)} to ${names}`;
-  if (!rows.toggle("guessed", { id: clientRowId, title, reason, ...(at && { at }) }, true)) return null;
+  if (!rows.toggle("guessed", { id: clientRowId, title, reason, at }, true)) return null;
   draft.nodes.set(client.id, client);
   // A page loads before it calls an API.
   for (const { id: target } of entries.toSorted(descending(({ kind }) => Number(kind === "cdn")))) {

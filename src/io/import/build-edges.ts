@@ -31,8 +31,7 @@ export function buildEdges(
   const calls = () => links.filter(({ connection }) => connection.isDisplayOnly !== true).map(endsOf);
   // The planner locates a warning by a text range, which is the link's index here.
   const planner = new EdgePlanner(draft, new GroupResolver(draft.nodes.values(), calls), ({ at, text }) => {
-    const location = links[at.from]?.connection.at;
-    rows.warn({ message: text, ...(location && { at: location }) });
+    rows.warn({ message: text, at: links[at.from]?.connection.at });
   });
   const sources = new Map<string, Link>();
   // A map's iterator also yields the keys that are added later, including those of display-only connections.
@@ -65,7 +64,7 @@ function isKept({ connection, source, target }: Link, wasIncluded: boolean, rows
   const row = {
     id: `connection:${key}`,
     title: `Calls from ${source.node.name} to ${target.node.name}`,
-    ...(at && { at }),
+    at,
   };
   if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, wasIncluded);
   // A guessed component's row covers the connection that suggested it.
@@ -80,7 +79,7 @@ function chooseBatch({ connection, source, target }: Link, rows: ImportRows): Se
   const { key, at, settings, maxBatch: batch = 1 } = connection;
   const title = `Full batches of ${formatCount(batch)} from ${source.node.name} to ${target.node.name}`;
   const reason = "The source sets a maximum. At low load, batches are smaller and cost more per record";
-  const isFull = batch > 1 && rows.toggle("guessed", { id: `batch:${key}`, title, reason, ...(at && { at }) }, true);
+  const isFull = batch > 1 && rows.toggle("guessed", { id: `batch:${key}`, title, reason, at }, true);
   return isFull ? { ...settings, batch, operation: "write" } : settings;
 }
 

@@ -161,7 +161,7 @@ function chooseMeasurements(
     if (measured === undefined) continue;
     const errors = measured.errorRate > 0 ? `, ${formatPercent(measured.errorRate)} errors` : "";
     const reason = `Measured latency ${formatDurationMs(measured.latencyMs)}${errors}`;
-    const row = { id: `measure:${id}`, title: nodeName(start, id), reason, ...(at && { at }) };
+    const row = { id: `measure:${id}`, title: nodeName(start, id), reason, at };
     if (!start.nodes.has(id) || rows.change({ ...row, change: "changed" }, true)) chosen.set(id, measured);
   }
   return chosen;

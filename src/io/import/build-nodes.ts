@@ -70,7 +70,7 @@ function assignIds(components: readonly ImportedComponent[], { current, matches 
 }
 
 function isKept({ key, name, at, guess, skipped }: ImportedComponent, layer: Layer): boolean {
-  const row = { id: `component:${key}`, title: toLabel(name), ...(at && { at }) };
+  const row = { id: `component:${key}`, title: toLabel(name), at };
   if (skipped !== undefined)
     return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.get(key)?.from !== undefined);
   if (guess === undefined) return true;

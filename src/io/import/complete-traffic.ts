@@ -10,6 +10,7 @@ import { proposeConnections } from "#src/core/inference/propose-connections.ts";
 import { depthsFrom, isService, roleOf } from "#src/core/inference/sketch.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import { groupBy } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
 
@@ -33,10 +34,7 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
   );
   const connect = (accepted: typeof proposals): Design =>
     inferTraffic(
-      accepted.reduce((current, proposal) => {
-        const applied = applyProposal(current, proposal);
-        return applied.ok ? applied.value : current;
-      }, design),
+      accepted.reduce((current, proposal) => valueOrNull(applyProposal(current, proposal)) ?? current, design),
     );
   if (proposals.length === 0) return design;
   const likely = proposals.filter(({ isLikely }) => isLikely);
@@ -58,11 +56,7 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
       if (!isOn)
         for (const { record } of depthsFrom([target]).keys())
           if (coverage?.unreached.includes(record.id)) idleIds.add(record.id);
-      return rows.toggle(
-        isOn ? "guessed" : "skipped",
-        { id: `reach:${nodeId}`, title, reason: text, ...(at && { at }) },
-        isOn,
-      );
+      return rows.toggle(isOn ? "guessed" : "skipped", { id: `reach:${nodeId}`, title, reason: text, at }, isOn);
     }),
   );
 }

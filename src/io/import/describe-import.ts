@@ -33,7 +33,7 @@ export function describeImport(
       {
         nodeId: id,
         name,
-        ...(at && { at }),
+        at,
         ...(instances > 1 && { instances }),
         ...(autoscaling && autoscaling.max > autoscaling.min && { autoscaling }),
         isGuess,

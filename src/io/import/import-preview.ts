@@ -20,7 +20,7 @@ export interface ImportChoices {
 export interface FoundComponent {
   readonly nodeId: string;
   readonly name: string;
-  readonly at?: SourceLocation;
+  readonly at?: SourceLocation | undefined;
   /** Set if the source states more than one. */
   readonly instances?: number;
   readonly autoscaling?: { readonly min: number; readonly max: number };
@@ -36,7 +36,7 @@ export interface PreviewRow {
   readonly title: string;
   /** Such as "api has a variable named STRIPE_KEY" or "Runs once and exits". */
   readonly reason: string;
-  readonly at?: SourceLocation;
+  readonly at?: SourceLocation | undefined;
   /** The connection that a guess is about. */
   readonly edgeId?: string;
 }

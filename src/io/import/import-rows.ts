@@ -39,7 +39,7 @@ export class ImportRows {
     for (const [reason, group] of groupBy(limits, (limit) => limit.reason ?? "No matching setting")) {
       const at = group[0]?.at ?? location;
       const title = `${name}: ${unique(group.map(({ attribute }) => attribute)).join(", ")}`;
-      this.skippedLimits.push({ id: `limit:${this.skippedLimits.length}`, title, reason, ...(at && { at }) });
+      this.skippedLimits.push({ id: `limit:${this.skippedLimits.length}`, title, reason, at });
     }
   }
 

@@ -200,7 +200,7 @@ export interface ImportedView {
 
 export interface ImportWarning {
   readonly message: string;
-  readonly at?: SourceLocation;
+  readonly at?: SourceLocation | undefined;
 }
 
 /** A change of a key, or of the start of several keys, such as a module's address. */

@@ -27,7 +27,7 @@ export function asString(value: unknown): string {
 
 /** Returns undefined for an empty string too. */
 export function asText(value: unknown): string | undefined {
-  return typeof value === "string" && value !== "" ? value : undefined;
+  return asString(value) || undefined;
 }
 
 /** Also accepts a numeric string, which is how protobuf JSON and old Terraform state store numbers. */

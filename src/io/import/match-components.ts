@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";
 import { formatOrigin, importedFactsOf, parseOrigin } from "./provenance.ts";
@@ -87,8 +88,7 @@ function groupByText<Item>(
   const groups = new Map<string, Item[]>();
   for (const item of items) {
     const text = textOf(item);
-    const key = `${isGroup(item)} ${text}`;
-    if (text !== "") groups.get(key)?.push(item) ?? groups.set(key, [item]);
+    if (text !== "") appendTo(groups, `${isGroup(item)} ${text}`, item);
   }
   return groups;
 }

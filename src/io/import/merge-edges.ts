@@ -6,6 +6,7 @@ import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";
@@ -41,7 +42,7 @@ export function mergeEdges(
     const provenance = { from: edge.from ?? "", ...(!isMeasured && { imported: factsOf(edge) }) };
     const mine = matches.get(edge) ?? (isMeasured ? findHop(edge, design, links) : undefined);
     const id = mine?.id ?? nextId(merged, edge.id);
-    const row = { id: `${key}\n${edge.id}`, title: titleOf(mine ?? edge), ...(at && { at }) };
+    const row = { id: `${key}\n${edge.id}`, title: titleOf(mine ?? edge), at };
     if (mine === undefined) {
       const [source, target] = [current.nodes.get(edge.source), current.nodes.get(edge.target)];
       const wasRemoved = target && source && isOwn(source) && linkedKeysOf(source).includes(link.target.component.key);
@@ -87,8 +88,7 @@ export function mergeEdges(
     if (rows.lostInputs.length === 0) edges.set(id, omit(edge, "imported"));
     return [];
   });
-  const removed = removeItems(merged, { ids });
-  return { design: removed.ok ? removed.value : merged, links };
+  return { design: valueOrNull(removeItems(merged, { ids })) ?? merged, links };
 }
 
 /** The first rule ignores the direction, because the user may have reversed the connection. */

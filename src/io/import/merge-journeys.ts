@@ -4,6 +4,7 @@ import { nextId } from "#src/core/design/ids.ts";
 import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { roundRate, typedRates } from "./add-traffic.ts";
 import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
 import type { ImportChoices } from "./import-preview.ts";
@@ -88,10 +89,7 @@ export function mergeJourneys(
     return previous === undefined;
   });
   return [...oldIds, ...declinedIds].reduce<Design>(
-    (remaining, id) => {
-      const removed = removeJourney(remaining, { id });
-      return removed.ok ? removed.value : remaining;
-    },
+    (remaining, id) => valueOrNull(removeJourney(remaining, { id })) ?? remaining,
     // Measured connections have calls only for the measured journeys.
     keepJourneyCalls(current, { ...design, journeys }, ownIds),
   );

@@ -4,6 +4,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { idsOf } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import type { BuiltNode, Layer } from "./build-nodes.ts";
@@ -40,7 +41,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     const row = {
       id: key,
       title: mine?.name ?? node.name ?? "",
-      ...(component.at && { at: component.at }),
+      at: component.at,
     };
     if (mine === undefined) {
       const wasRemoved = knownKeys.has(key) && component.skipped === undefined;
@@ -114,6 +115,5 @@ function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, la
     const reason = "Its file isn't in this import";
     if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason }, false)) ids.push(id);
   }
-  const removed = removeItems({ ...design, nodes }, { ids, children: "lift" });
-  return removed.ok ? removed.value : design;
+  return valueOrNull(removeItems({ ...design, nodes }, { ids, children: "lift" })) ?? design;
 }

@@ -9,8 +9,11 @@ import { type BuiltNode, type Layer } from "./build-nodes.ts";
  * Adds the source's views. One that the design already has gains its new components, and otherwise changes only if the
  * user turns that on, because the difference can be the user's edit.
  */
-export function mergeViews(design: Design, built: ReadonlyMap<string, BuiltNode>, layer: Layer): Design {
-  const { graph, current, rows } = layer;
+export function mergeViews(
+  design: Design,
+  built: ReadonlyMap<string, BuiltNode>,
+  { graph, current, rows }: Layer,
+): Design {
   const views = new Map(design.views);
   const toIds = (keys: readonly string[]): readonly string[] =>
     lookUpAll(built, keys)

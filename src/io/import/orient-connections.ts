@@ -1,5 +1,6 @@
 import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
 import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import type { BuiltNode } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedConnection } from "./imported-graph.ts";
@@ -28,9 +29,7 @@ export function orientConnections(
   const backward = new Set([...findBackwardLines(lines, nodes)].map(({ link }) => link));
   const directed = links.map((link) => (backward.has(link) ? reversed(link) : link));
   const calls = directed.filter(({ connection }) => connection.isDisplayOnly !== true);
-  const callers = new Map<BuiltNode, Set<BuiltNode>>();
-  for (const { source, target } of calls)
-    callers.set(target, (callers.get(target) ?? new Set<BuiltNode>()).add(source));
+  const callsTo = groupBy(calls, ({ target }) => target);
   const deliverers = new Set(calls.map(({ source }) => source));
   const consumers = new Set(calls.flatMap(({ connection, source }) => (connection.consumerEvidence ? source : [])));
   const hasEntryPoints = links.some(({ source, target }) => source.component.entryPoint ?? target.component.entryPoint);
@@ -40,13 +39,13 @@ export function orientConnections(
     const { kind, name = "" } = source.node;
     if (connection.consumerEvidence !== undefined) return connection.consumerEvidence;
     if (isMeasured || isDisplayOnly || roleOf(target.node.kind) !== "broker" || roleOf(kind) !== "server") return null;
-    const incoming = callers.get(source) ?? new Set();
+    const incoming = callsTo.get(source);
     if (kind === "task-scheduler" || target.node.kind === "log-pipeline" || producingText.test(label)) return null;
-    if (incoming.has(target) || consumers.has(source)) return null;
+    if (incoming?.some((call) => call.source === target) || consumers.has(source)) return null;
     if (consumingLabel.test(label)) return `The connection is labeled “${label}”`;
     // A source that draws an arrow out of the broker shows the flow of messages, so an arrow into it is a publish.
     if (deliverers.has(target)) return null;
-    if (incoming.size > 0 || source.component.entryPoint !== undefined || producingText.test(name)) return null;
+    if (incoming || source.component.entryPoint !== undefined || producingText.test(name)) return null;
     if (isConsumerKind(kind)) return `${name} is a worker, and nothing else gives it work`;
     return hasEntryPoints ? `Nothing else calls ${name}` : null;
   };
@@ -63,7 +62,7 @@ export function orientConnections(
       title: `Direction between ${link.target.node.name} and ${link.source.node.name}`,
       reason,
       options: ["consumer", "producer"],
-      ...(connection.at && { at: connection.at }),
+      at: connection.at,
     });
     if (choice !== 0) rows.declinedIds.add(link.source.node.id);
     return choice === 0 ? reversed(link) : link;

@@ -56,7 +56,7 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
         .replace(/^(?:the|a|each|few|data from|journey names) /, capitalize),
       options: [label, ...alternatives.map((alternative) => alternative.label)],
       ...(type === "connection" && { edgeId: record }),
-      ...(at && { at }),
+      at,
     });
     const values = alternatives[index - 1]?.values;
     if (values !== undefined) replace({ type, record, values });
@@ -70,7 +70,7 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
       reason: `Each request goes to one of ${Math.max(2, targets.length)} targets`,
       // A router always picks one target, so its split has no alternative.
       options: ["even split", ...(guesses.every(({ values }) => "calls" in values) ? ["every target"] : [])],
-      ...(at && { at }),
+      at,
     });
     if (index > 0) for (const { type, record } of guesses) replace({ type, record, values: { calls: 1 } });
   }
@@ -83,7 +83,7 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
       title: `Reads of ${nodeName(design, id)}`,
       reason: "Assumes that clients send their reads to the replicas",
       options: ["reads from replicas", "reads from primary"],
-      ...(at && { at }),
+      at,
     });
     if (index > 0) replace({ type: "replica", record: id, values: { readFrom: "primary" } });
   }

@@ -1,4 +1,5 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { Chart } from "../chart/chart.ts";
 import { markUnconditionalCalls } from "../chart/exported-labels.ts";
 import { addNode, describeElement, describeRelationship, isExport, sizesOf } from "./describe-elements.ts";
@@ -10,26 +11,26 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
   const chart = new Chart();
   const placed = workspace.elements.filter((element) => element.environment === environment);
   /** A deployment node that only runs one instance isn't drawn around it. */
-  const isHost = (element: Element | null): boolean =>
-    element?.children.length === 1 && element.children[0]?.type === "instance";
+  const isHost = ({ children }: Element): boolean => children.length === 1 && children[0]?.type === "instance";
   const instances = new Map<Element, Element[]>();
   for (const element of placed.filter((each) => !isHost(each))) {
     const { instanceOf, parent, type } = element;
     const host = parent !== null && isHost(parent) ? parent : undefined;
-    const node = addNode(
-      chart,
-      host === undefined ? element : { ...element, groups: host.groups },
-      host === undefined ? parent : host.parent,
-    );
+    const { groups, parent: outer } = host ?? element;
+    const node = addNode(chart, { ...element, groups }, outer);
     node.isGroup = type === "deploymentNode";
     describeElement(workspace, node, instanceOf ?? element, host);
     if (!node.isGroup) node.sizes ??= sizesOf([element]) ?? (isExport(workspace) ? { instances: 1 } : undefined);
     if (instanceOf) appendTo(instances, instanceOf, element);
   }
+  const addOutside = (element: Element): void => {
+    if (!chart.nodes.has(element.key)) describeElement(workspace, addNode(chart, element, null), element);
+  };
+  const drawnAs = (end: Element): Element => (isHost(end) && end.children[0]) || end;
   const connect = (relationship: Relationship, source: Element, target: Element): void => {
-    const [from = source, to = target] = [source, target].map((end) => (isHost(end) ? end.children[0] : end));
-    for (const end of [from, to])
-      if (!chart.nodes.has(end.key)) describeElement(workspace, addNode(chart, end, null), end);
+    const [from, to] = [drawnAs(source), drawnAs(target)];
+    addOutside(from);
+    addOutside(to);
     chart.connect({ ...describeRelationship(workspace, relationship), source: from.key, target: to.key });
   };
 
@@ -37,11 +38,11 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     ({ source, target }) => source.environment === environment || target.environment === environment,
   );
   /** The infrastructure in front of each element, such as its load balancer. */
-  const fronts = new Map<Element | undefined, Element>();
+  const fronts = new Map<Element, Element>();
   for (const relationship of declared) {
     const { source, target } = relationship;
     connect(relationship, source, target);
-    if (source.type === "infrastructure") fronts.set(isHost(target) ? target.children[0] : target, source);
+    if (source.type === "infrastructure") fronts.set(drawnAs(target), source);
   }
   const routes = new Set(declared.map(({ source, target }) => `${source.key}\n${target.key}`));
   const deployedSystems = new Set([...instances.keys()].flatMap((element) => element.parent ?? []));
@@ -54,31 +55,19 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     if (!isExport(workspace) && !ends.some((end) => instances.has(end))) continue;
     for (const source of sources) {
       for (const target of targets.filter((each) => sharesDeploymentGroup(source, each))) {
-        const route = routeTo(target, fronts);
+        // The instance and the infrastructure in front of it, outermost last.
+        const route = [...reachableFrom([target], (hop) => lookUpAll(fronts, [hop]))].slice(0, 10);
         const hasRoute = route.some((hop) => routes.has(`${source.key}\n${hop.key}`));
         // Outside callers enter through the infrastructure.
         if (!hasRoute) connect(relationship, source, source.type === "instance" ? target : (route.at(-1) ?? target));
       }
     }
   }
-  for (const element of isExport(workspace) ? workspace.elements : []) {
-    const isOutside = element.environment === "" && element.parent === null && element.tags.length > 0;
-    if (isOutside && !chart.nodes.has(element.key)) describeElement(workspace, addNode(chart, element, null), element);
-  }
-  if (isExport(workspace)) markUnconditionalCalls(chart);
+  if (!isExport(workspace)) return chart;
+  for (const element of workspace.elements)
+    if (!element.environment && !element.parent && element.tags.length > 0) addOutside(element);
+  markUnconditionalCalls(chart);
   return chart;
-}
-
-/** Returns an instance and the infrastructure in front of it, outermost last. */
-function routeTo(target: Element, fronts: ReadonlyMap<Element | undefined, Element>): readonly Element[] {
-  const route = [target];
-  for (
-    let next = fronts.get(target);
-    next !== undefined && !route.includes(next) && route.length < 10;
-    next = fronts.get(next)
-  )
-    route.push(next);
-  return route;
 }
 
 function sharesDeploymentGroup(one: Element, other: Element): boolean {

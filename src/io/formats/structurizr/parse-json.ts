@@ -83,7 +83,7 @@ export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace 
     for (const [index, value] of listAt(owner, "relationships").entries()) {
       const source = byId.get(textAt(value, "sourceId") || textAt(owner, "id"));
       const target = byId.get(textAt(value, "destinationId"));
-      if (source === undefined || target === undefined || textAt(value, "linkedRelationshipId") !== "") continue;
+      if (!source || !target || textAt(value, "linkedRelationshipId")) continue;
       const tags = [...splitList(textAt(value, "tags")), textAt(value, "interactionStyle")];
       const at = locationOf([...path, "relationships", index]);
       workspace.relate({ source, target, description: textAt(value, "description"), tags, at });

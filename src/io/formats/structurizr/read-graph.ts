@@ -30,7 +30,7 @@ function findPages(input: ReadInput): readonly Page[] {
   const { elements, warnings } = workspace;
   const at = elements[0]?.at ?? { file: input.files[0].path, line: 1 };
   const environments = unique(elements.map(({ environment }) => environment))
-    .filter((name) => name !== "")
+    .filter(Boolean)
     .slice(0, maxEnvironments);
   const environment = environments.find((name) => /^(?:prod|live)/i.test(name)) ?? environments.at(-1);
   const isOpenSystem = ({ type, children }: Element): boolean => type === "system" && children.length > 0;

@@ -1,3 +1,4 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
 import { checkCount, checkDepth } from "../chart/chart.ts";
 
@@ -68,7 +69,7 @@ export class Workspace {
   readonly #keyCounts = new Map<string, number>();
 
   add(type: ElementType, name: string, parent: Element | null, environment: string, at: SourceLocation): Element {
-    const path = [parent?.key ?? environment, name.slice(0, 100)].filter((segment) => segment !== "").join("/");
+    const path = joinNonEmpty([parent?.key ?? environment, name.slice(0, 100)], "/");
     const count = (this.#keyCounts.get(path) ?? 0) + 1;
     this.#keyCounts.set(path, count);
     const element: Element = {
@@ -110,4 +111,4 @@ export const splitList = (text: string): readonly string[] =>
   text
     .split(",", 50)
     .map((item) => item.trim())
-    .filter((item) => item !== "");
+    .filter(Boolean);
