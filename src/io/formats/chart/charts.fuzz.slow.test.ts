@@ -1,5 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { buildImport } from "../../import/build-import.ts";
@@ -11,6 +14,7 @@ import { readGraph as readStructurizr } from "../structurizr/read-graph.ts";
 
 interface Language {
   readonly header: string;
+  readonly footer?: string;
   readonly reader: GraphReader;
   /** Statements separated by "¦". The first one opens a group. */
   readonly statements: string;
@@ -48,9 +52,18 @@ const languages: readonly Language[] = [
   },
   {
     header: "workspace {",
+    footer: "\n}",
     reader: readStructurizr,
     statements:
       'deploymentNode n {¦a = person "__proto__"¦s = softwareSystem S {\nc = container C\n}¦a -> s.c¦-> s¦deploymentEnvironment E {\ndeploymentNode n {\ninstanceOf c\n}\n}¦group g {¦}',
+  },
+  {
+    header:
+      "workspace { model { a = person A\ns = softwareSystem S { g = group G { c = container C\nd = container D } }\na -> c }\nviews { container s {",
+    footer: "\n} } }",
+    reader: readStructurizr,
+    statements:
+      'include *¦include ->g-> __proto__¦exclude a "c -> *"¦include "element.tag!=x && element.parent==s"¦title " "¦a -> c¦} systemContext s __proto__ {¦} dynamic * {¦} deployment {¦} component a "é/" {',
   },
 ];
 const symbols = ['"', "|", "(", ")", "[", "]", "{", "}", ":", ",", ";", "-", "&", "\\", "\n"];
@@ -63,9 +76,8 @@ function read(reader: GraphReader, text: string, files: Readonly<Record<string, 
   });
 }
 
-describe.each(languages)("$header", ({ header, reader, statements }) => {
+describe.each(languages)("$header", ({ header, footer = "", reader, statements }) => {
   const lines = statements.split("¦").map((statement) => `${statement}\n`);
-  const footer = reader === readStructurizr ? "\n}" : "";
 
   test("gives a valid design or an error with a line for any input", () => {
     const segment = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...lines) }, fc.constantFrom(...symbols));
@@ -75,7 +87,7 @@ describe.each(languages)("$header", ({ header, reader, statements }) => {
         const result = read(reader, text);
         if (!result.ok) return (result.problem.at?.line ?? 0) > 0;
         const built = buildImport({ graph: result.value, formats: [], files: [{ path: "main", text }] }, {});
-        return built.ok;
+        return built.ok && readDesignValue(JSON.parse(printDesignFile(built.value.design)), kindDirectory).ok;
       }),
       { seed: 20_261_222, numRuns: bySize({ small: 50, full: 150 }) },
     );

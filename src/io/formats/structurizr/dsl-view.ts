@@ -18,19 +18,17 @@ export interface DslView extends WorkspaceView {
   readonly environment: string;
 }
 
-/** Returns the elements that an identifier stands for. */
-type Find = (id: string) => readonly Element[];
-
 /**
  * Includes or excludes the elements of one expression, as in https://docs.structurizr.com/dsl/expressions. Returns
  * false if a part of it matches no element.
+ * @param find returns the elements that an identifier stands for
  */
 export function applyExpression(
   { elements, relationships }: Workspace,
   { type, subject, environment, members }: DslView,
   expression: string,
   isExcluded: boolean,
-  find: Find,
+  find: (id: string) => readonly Element[],
 ): boolean {
   const boundaries = lineage(subject);
 
@@ -45,12 +43,13 @@ export function applyExpression(
   };
 
   const select = (term: string): readonly Element[] => {
-    if (/^\*\??$/.test(term)) {
+    if (/^(?:element==)?\*\??$/.test(term)) {
       if (!subject || type === "deployment") return elements;
       return withNeighbors(type === "systemcontext" ? [subject] : subject.children).filter(isInScope);
     }
     const inner = term.replace(/^(?:element==)?(?:->)?|->$/g, "").trim();
-    const [, field, operator, value = ""] = /^element\.(tag|type|parent)([=!])=((?!.*->).+)/.exec(inner) ?? [];
+    const [, field, operator, value = ""] =
+      /^element\.(tag|type|parent)([=!])=((?!.*(?:->|&&|\|\|)).+)/.exec(inner) ?? [];
     const [parent] = find(value);
     const matches = (each: Element): boolean => (field === "parent" ? each.parent === parent : hasTags(each, value));
     const core = field ? elements.filter((each) => matches(each) === (operator === "=")) : find(inner);
@@ -58,12 +57,15 @@ export function applyExpression(
   };
 
   const isInScope = ({ parent }: Element): boolean => !subject || !parent || boundaries.includes(parent);
+  /** A view shows nothing below its own level, and draws its subject as a boundary. */
   const isAllowed = (each: Element): boolean =>
     type.startsWith("system") ? !each.parent : !boundaries.includes(each) && each.parent?.type !== type;
 
-  const terms = expression.split(/ && | \|\| /, 2).map(select);
-  const [first = [], second = first] = terms;
-  const selected = new Set(expression.includes(" && ") ? first.filter((each) => second.includes(each)) : terms.flat());
+  // Structurizr combines at most two terms.
+  const terms = expression.split(/ (?:&&|\|\|) (.*)/, 2).map(select);
+  const [first = [], second] = terms;
+  const required = new Set(second);
+  const selected = new Set(expression.includes(" && ") ? first.filter((each) => required.has(each)) : terms.flat());
   const affected =
     type === "deployment"
       ? find(`environment ${environment}`).filter(
@@ -73,10 +75,11 @@ export function applyExpression(
             (!each.instanceOf || isInScope(each.instanceOf)),
         )
       : [...selected].filter((each) => !each.environment && isAllowed(each));
+  const hasMember = (each: Element): boolean => members.has(each) || each.children.some(hasMember);
   for (const each of affected) {
     if (isExcluded) members.delete(each);
     // A view can't show both an element and a part of it. The first one stays.
-    else if (!isWithin(each, members) && !each.children.some((child) => members.has(child))) members.add(each);
+    else if (!isWithin(each, members) && !hasMember(each)) members.add(each);
   }
   return terms.every(({ length }) => length > 0);
 }

@@ -14,7 +14,8 @@ export function mapViews(workspace: Workspace, { nodes }: Chart): readonly Impor
   const cards = workspace.elements.filter(({ key }) => nodes.get(key)?.isGroup === false);
   const isDeployment = cards.some((card) => card.environment);
   const makeUnique = createUniqueNamer("-");
-  return workspace.views.flatMap(({ members, ...view }) => {
+  // This only bounds the work. `mergeViews` applies and reports the design's lower limit.
+  return workspace.views.slice(0, 1000).flatMap(({ members, ...view }) => {
     const around = new Set([...members].flatMap((each) => lineage(isDeployment ? each : (each.instanceOf ?? each))));
     const shown = cards.filter((card) => {
       const element = card.instanceOf ?? card;
@@ -25,7 +26,8 @@ export function mapViews(workspace: Workspace, { nodes }: Chart): readonly Impor
     const isMain = isExport(workspace)
       ? /^(?:Containers|Deployment)$/.test(view.key)
       : shown.length === cards.length && collapsed.length === 0;
+    if (isMain) return [];
     const id = makeUnique(toIdSlug(view.key), "id");
-    return isMain ? [] : { id, name: toLabel(makeUnique(view.name)), members: shown.map(({ key }) => key), collapsed };
+    return { id, name: toLabel(makeUnique(view.name)), members: shown.map(({ key }) => key), collapsed };
   });
 }

@@ -5,7 +5,7 @@ import { folderOf, joinPath } from "../../import/paths.ts";
 import { ChartError, checkDepth } from "../chart/chart.ts";
 import { describeMissingFile } from "../chart/source-lines.ts";
 import { applyExpression, type DslView, viewTypes } from "./dsl-view.ts";
-import { type DslLine, tokenize } from "./tokenize.ts";
+import { tokenize } from "./tokenize.ts";
 import { type Element, type ElementType, splitList, Workspace } from "./workspace.ts";
 
 /** The values that an element, a relationship, or an archetype can set. */
@@ -20,6 +20,7 @@ interface Archetype extends Details {
 /** The state inside one pair of braces. */
 interface Scope {
   readonly mode: "model" | "archetypes" | "properties" | "views" | "style" | "ignored";
+  /** The line that's being read, or else the one that opens the block. */
   readonly at: SourceLocation;
   readonly element: Element | null;
   /** The receiver of statements such as `tags` and `technology`. */
@@ -86,8 +87,7 @@ class DslParser {
   #readFile(file: SourceFile): void {
     const depth = this.#scopes.length;
     this.#openFiles.push(file.path);
-    for (const line of tokenize(file)) {
-      const { at, opensBlock, closesBlock } = line;
+    for (const { tokens, at, opensBlock, closesBlock } of tokenize(file)) {
       this.#lineCount += 1;
       if (this.#lineCount > maxLines) throw new ChartError("The workspace and its included files are too long.", at);
       if (closesBlock) {
@@ -104,7 +104,7 @@ class DslParser {
         environment: "",
         prefix: "",
       };
-      const inner = outer.mode === "ignored" ? null : this.#statement(line, outer);
+      const inner = outer.mode === "ignored" ? null : this.#statement(tokens, { ...outer, at });
       if (opensBlock) checkDepth(this.#scopes.push({ ...outer, ...(inner ?? { mode: "ignored" }), at }), at);
     }
     const unclosed = this.#scopes.length > depth ? this.#scopes.at(-1) : undefined;
@@ -117,7 +117,7 @@ class DslParser {
   }
 
   /** Applies a line. Returns the changes to the scope inside its block, or null to ignore the block. */
-  #statement({ tokens: raw, at }: DslLine, scope: Scope): Partial<Scope> | null {
+  #statement(raw: readonly string[], scope: Scope): Partial<Scope> | null {
     // Only constants are substituted. Environment variables are never read.
     const all = raw.map((token) =>
       token
@@ -133,17 +133,17 @@ class DslParser {
       (scope.details?.properties ?? this.#workspace.properties).set(first, second);
       return null;
     }
-    if (keyword.startsWith("!")) return this.#directive(keyword, tokens, id, scope, at);
-    if (scope.view) return this.#viewStatement(keyword, tokens, scope.view, { ...scope, at });
-    if (scope.mode === "views" || scope.mode === "style") return this.#view(keyword, tokens, { ...scope, at });
+    if (keyword.startsWith("!")) return this.#directive(keyword, tokens, id, scope);
+    if (scope.view) return this.#viewStatement(keyword, tokens, scope.view, scope);
+    if (scope.mode === "views" || scope.mode === "style") return this.#view(keyword, tokens, scope);
     if (scope.mode === "archetypes") {
       const base = this.#archetypes.get(arrow.exec(keyword)?.[1] ?? keyword);
       const details = { keyword, description: "", technology: "", ...base, tags: [...(base?.tags ?? [])] };
       this.#archetypes.set(id ?? "", details);
       return { mode: "model", details };
     }
-    if (arrow.test(first) || arrow.test(second)) return this.#relationship(tokens, scope, at);
-    return this.#modelStatement(tokens, id, scope, at);
+    if (arrow.test(first) || arrow.test(second)) return this.#relationship(tokens, scope);
+    return this.#modelStatement(tokens, id, scope);
   }
 
   #directive(
@@ -151,14 +151,13 @@ class DslParser {
     [, first = "", second = ""]: readonly string[],
     id: string | undefined,
     scope: Scope,
-    at: SourceLocation,
   ): Partial<Scope> | null {
-    if (keyword === "!include") this.#include(first, at, scope.mode !== "style");
+    if (keyword === "!include") this.#include(first, scope.at, scope.mode !== "style");
     else if (/^!(?:const|constant|var)$/.test(keyword)) this.#constants.set(first, second);
     else if (/^!(?:script|plugin|components)$/.test(keyword))
       this.#warn(
         `${keyword} wasn't run, so anything that it adds is missing. Import the workspace's JSON export instead.`,
-        at,
+        scope.at,
       );
     else if (/^!(?:ref|extend|element)$/.test(keyword)) {
       const element = this.#find(first, scope);
@@ -221,25 +220,20 @@ class DslParser {
       this.#lineCount += (elements.length + this.#deferred.length) / 2000;
       this.#deferred.push(() => {
         if (!applyExpression(this.#workspace, view, text, keyword === "exclude", find))
-          this.#warn(`A view ignores “${text.slice(0, 60)}”, which is unsupported or matches no element.`, scope.at);
+          this.#warn(`In a view, “${text.slice(0, 60)}” is unsupported or matches no element.`, scope.at);
       });
     }
     return {};
   }
 
-  #modelStatement(
-    tokens: readonly string[],
-    id: string | undefined,
-    scope: Scope,
-    at: SourceLocation,
-  ): Partial<Scope> | null {
+  #modelStatement(tokens: readonly string[], id: string | undefined, scope: Scope): Partial<Scope> | null {
     const [first = "", name = "", ...args] = tokens;
     const archetype = this.#archetypes.get(first.toLowerCase());
     const keyword = archetype?.keyword ?? first.toLowerCase();
-    const { details, element } = scope;
+    const { details, element, at } = scope;
     const [type, ...fields] = declarations.get(keyword) ?? [];
     if (type !== undefined) {
-      const instanceOf = type === "instance" ? this.#findOrWarn(name, scope, at) : undefined;
+      const instanceOf = type === "instance" ? this.#findOrWarn(name, scope) : undefined;
       if (type === "instance" && instanceOf === undefined) return null;
       const added = this.#workspace.add(type, instanceOf?.name ?? name, element, scope.environment, at);
       Object.assign(added, {
@@ -253,7 +247,7 @@ class DslParser {
       for (const [index, field] of fields.entries()) {
         const value = args[index] ?? "";
         if (field === "deploymentGroups") added.deploymentGroups = splitList(value.toLowerCase());
-        else if (field !== undefined && value !== "") setField(added, field, [value]);
+        else if (field && value) setField(added, field, [value]);
       }
       const path = scope.prefix + (id ?? `#${this.#prefixes.size}`);
       this.#prefixes.set(added, `${path}.`);
@@ -295,7 +289,7 @@ class DslParser {
     return { element, details: element, groups: [], environment, prefix: this.#prefixes.get(element) ?? "" };
   }
 
-  #relationship(tokens: readonly string[], scope: Scope, at: SourceLocation): Partial<Scope> {
+  #relationship(tokens: readonly string[], scope: Scope): Partial<Scope> {
     const [sourceId = "", operator = "", targetId = "", description, technology = "", tags = ""] = arrow.test(
       tokens[0] ?? "",
     )
@@ -310,8 +304,8 @@ class DslParser {
     };
     const known = [sourceId, targetId].map((id) => this.#findScoped(id, scope));
     this.#deferred.push(() => {
-      const [source, target] = [sourceId, targetId].map((id, index) => known[index] ?? this.#findOrWarn(id, scope, at));
-      if (source !== undefined && target !== undefined) this.#workspace.relate({ ...details, source, target, at });
+      const [source, target] = [sourceId, targetId].map((id, index) => known[index] ?? this.#findOrWarn(id, scope));
+      if (source && target) this.#workspace.relate({ ...details, source, target, at: scope.at });
     });
     return { details };
   }
@@ -332,10 +326,10 @@ class DslParser {
     return this.#findScoped(id, scope) ?? this.#flatIdentifiers.get(id.toLowerCase());
   }
 
-  #findOrWarn(id: string, scope: Scope, at: SourceLocation): Element | undefined {
+  #findOrWarn(id: string, scope: Scope): Element | undefined {
     const element = this.#find(id, scope);
     if (element === undefined)
-      this.#warn(`“${id.slice(0, 60)}” isn't defined, so the lines that use it were skipped.`, at);
+      this.#warn(`“${id.slice(0, 60)}” isn't defined, so the lines that use it were skipped.`, scope.at);
     return element;
   }
 }
