@@ -1,13 +1,15 @@
 import { type ReactElement, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { mainViewName } from "#src/core/design/views/view.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { type LeadSentence, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
 import { useShownRun } from "#src/editor/shared/simulate.ts";
-import { useDesign, useHeadline, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { PaneNote } from "../pane-text.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
 import styles from "./answer.module.css";
 
 const plain = (title: string, detail = ""): LeadSentence => ({
@@ -25,11 +27,18 @@ export function Answer(): ReactElement {
   // A simulated failure or fix would contradict the analysis.
   const isScenario = useShownRun(({ effects, config }) => effects.length > 0 || config.fixedDesign !== undefined);
   const sentence = useLeadSentence();
-  const { tone, title, detail, caveat } = isScenario ? scenario : sentence;
+  const { tone, title, detail, caveat, node } = isScenario ? scenario : sentence;
+  const session = useSessionCommands();
+  const hidden = useSession(({ diagram }) => node && diagram.shown?.hidden.has(node) && diagram.nodes.get(node));
   return (
     <>
       <section className={styles["answer"]} aria-label="Answer" aria-live="polite" data-tone={tone}>
         <h3>{isolateRtl(title)}</h3> <p>{isolateRtl(detail)}</p> {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
+        {hidden && (
+          <PaneLink onClick={() => session.select([hidden.id], [])}>
+            Show {recordName(hidden)} in {mainViewName}
+          </PaneLink>
+        )}
       </section>
       {isScenario ? null : <LeadFixes />}
     </>

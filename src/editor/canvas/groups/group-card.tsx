@@ -174,13 +174,13 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
     let appearance: GroupAppearance | null = null;
     let lastInputs: readonly unknown[] = [];
     return (state: SessionState): GroupAppearance => {
-      const { design, headline, nodeMetrics } = state;
-      const inputs = [design, headline, nodeMetrics];
+      const { diagram, headline, nodeMetrics } = state;
+      const inputs = [diagram, headline, nodeMetrics];
       if (appearance !== null && inputs.every((input, index) => input === lastInputs[index])) return appearance;
       lastInputs = inputs;
       const rateOf = (id: string) =>
         live?.edgeRates.get(id) ?? edgeReport(hasMetrics ? headline : null, id)?.callsPerSecond;
-      const throughput = isAffected ? null : enteringRate(design, groups, catalog, group.id, rateOf);
+      const throughput = isAffected ? null : enteringRate(diagram, groups, catalog, group.id, rateOf);
       const next = groupAppearance(group, groups, catalog, throughput, (node, kind) => {
         const { id } = node;
         const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];

@@ -26,7 +26,7 @@ export function isViewUnsaved({ design, diagram: { shown } }: SessionState): boo
 }
 
 export function requireNodes({ design, selectedNodes }: SessionState): string | null {
-  return lookUpAll(design.nodes, selectedNodes).length === 0 ? "Select a component first." : null;
+  return lookUpAll(design.nodes, [...selectedNodes]).length === 0 ? "Select a component first." : null;
 }
 
 export function newViewEntries(actions: readonly Action[], state: SessionState): readonly MenuEntry[] {
@@ -71,7 +71,7 @@ function viewActions(tools: CanvasTools): readonly Action[] {
       const state = session.store.getState();
       const { design, diagram, selectedNodes } = state;
       if (!isViewUnsaved(state)) ui.set(originSlice, diagram.shown?.view.id ?? "");
-      openSubject(tools, choose(from, design, lookUpAll(design.nodes, selectedNodes)), id.startsWith("new-view"));
+      openSubject(tools, choose(from, design, lookUpAll(design.nodes, [...selectedNodes])), id.startsWith("new-view"));
     },
   });
   return [

@@ -15,6 +15,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { requireEditable } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { showDiagram } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -40,6 +41,7 @@ export function openSubject({ session, view: flow }: CanvasTools, subject: ViewS
   );
   const view = existing ?? createView(design, subject, flow.frame());
   if (shouldSave && isEditable(session)) saveView(session, "Add view", view);
+  if (shouldSave) selectJourney(session, null);
   showDiagram(session);
   session.select([], []);
   session.openView(view);
@@ -72,7 +74,8 @@ export function removeFromView(session: Session, itemIds: Iterable<string>): voi
   const label = "Delete from design";
   const run = () => session.runOrNotify(label, () => removeItems(session.getDesign(), { ids }), null);
   // A group can have members that the view doesn't show.
-  const offer = nodes.some(isGroup) ? undefined : { label, run };
-  if (ids.length === 0) session.notify("info", "Locked items stay in the view. Press Ctrl+Shift+L to unlock an item.");
-  else session.notify("info", `Removed ${describeItems(design, ids)} from this view only.`, offer);
+  const offer = ids.length === 0 || nodes.some(isGroup) ? undefined : { label, run };
+  if (unlocked.length === 0)
+    session.notify("info", "Locked items stay in the view. Press Ctrl+Shift+L to unlock an item.");
+  else session.notify("info", `Removed ${describeItems(diagram, unlocked)} from this view only.`, offer);
 }

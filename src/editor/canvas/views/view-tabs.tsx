@@ -91,7 +91,7 @@ export function ViewTabs(): ReactNode {
   }
 
   function findHidden(query: string) {
-    const commands = lookUpAll(diagram.nodes, hidden).map((node) => ({
+    const commands = lookUpAll(diagram.nodes, [...hidden]).map((node) => ({
       ...commandFor(node),
       onRun: () => addToView(session, [node.id]),
     }));
@@ -108,7 +108,7 @@ export function ViewTabs(): ReactNode {
         <ActionLabel id="save-view" />
         {isUnsaved && <ActionButton id="exit-focus" icon={<X />} />}
         {!isReadOnly && <Menu trigger={<IconButton label="New view" icon={<Plus />} />} items={<NewViewEntries />} />}
-        <HiddenStatus>Showing {nameOf(open)}</HiddenStatus>
+        <HiddenStatus>{`Showing ${nameOf(open)}`}</HiddenStatus>
       </div>
       {open?.group && <Breadcrumb group={open.group} />}
       {open && canvasItemCount(visiblePart(diagram)) === 0 && (
