@@ -6,6 +6,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
@@ -135,8 +136,7 @@ export function findMoves({ before, after }: VersionPair): readonly DesignChange
   const [earlier, later] = [before.design, after.design];
   const movedNodes = [...later.nodes].filter(([id, node]) => isMoved(earlier.nodes.get(id), node));
   const notes = [...later.annotations].filter(([id, note]) => isMoved(earlier.annotations.get(id), note));
-  const pluralize = (count: number, noun: string) =>
-    count === 0 ? [] : [count === 1 ? `1 ${noun}` : `${count} ${noun}s`];
+  const pluralize = (count: number, noun: string) => (count === 0 ? [] : [formatQuantity(count, noun)]);
   const subject = joinWithAnd([...pluralize(movedNodes.length, "component"), ...pluralize(notes.length, "note")]);
   if (subject === "") return [];
   const at = [...movedNodes, ...notes].map(([id]) => id);

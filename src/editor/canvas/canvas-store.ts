@@ -13,6 +13,7 @@ import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -277,16 +278,17 @@ export function createCanvasStore(session: Session): CanvasStore {
     ...store,
     subscribeToSession() {
       sync();
-      const stopExpanding = uiStore(session).subscribe(expandedNodeSlice, sync);
-      const stopToggling = onDisplayChange(session, sync);
-      const stopSyncing = session.store.subscribe((state, before) => {
-        if (state.design !== before.design || hasSelectionChanged(state, before)) sync();
-      });
-      return () => {
-        stopExpanding();
-        stopToggling();
-        stopSyncing();
-      };
+      const stops = [
+        uiStore(session).subscribe(expandedNodeSlice, sync),
+        session.store.subscribe((state, before) => {
+          // Collapsing a database restores a viewport, which is valid only in the view where it expanded.
+          if (state.diagram.shown?.view.id !== before.diagram.shown?.view.id)
+            uiStore(session).set(expandedNodeSlice, null);
+          if (state.design !== before.design || hasSelectionChanged(state, before)) sync();
+        }),
+        onDisplayChange(session, sync),
+      ];
+      return () => callAll(stops);
     },
     sync,
     changeNodes,

@@ -5,13 +5,13 @@ import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
-import type { Annotation, Command, Design, Position } from "#src/core/design/document.ts";
+import type { Annotation, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
 import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -95,7 +95,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     const before = current().diagram;
     const { placed, middle } = positionFragment(fragment, kinds);
     const container = target?.container ?? null;
-    const origin = (container === null ? null : absolutePosition(before, container)) ?? { x: 0, y: 0 };
+    const origin = (container === null ? null : absolutePosition(before, container)) ?? zeroPoint;
     const to = target?.center ?? middle;
     const offset = {
       x: Math.round(to.x - middle.x + shift.x - origin.x),
@@ -111,7 +111,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
   function pasteWholeDesign(whole: Design): boolean {
     const { name } = current().diagram;
     const taken = { ...whole, name: name === defaultDesignName ? whole.name : name };
-    if (!runOrNotify(`Paste ${whole.name}`, replaceDesign, taken)) return false;
+    if (!runOrNotify(`Paste ${whole.name}`, () => succeed(taken), null)) return false;
     options.layOut();
     return true;
   }
@@ -228,8 +228,6 @@ const duplicateFragment: typeof pasteFragment = (design, args) => {
   return updateContainment(numberDuplicateNames(design, pasted.value), { ids, kinds: args.kinds });
 };
 
-const replaceDesign: Command<Design> = (_current, replacement) => succeed(replacement);
-
 /** Returns true if the design has no items, requirements, prices, or description. */
 function isBlankDesign(design: Design): boolean {
   const { about, requirements, prices } = design;
@@ -280,8 +278,12 @@ function positionFragment(
   { nodes, edges, annotations, ...rest }: Fragment,
   kinds: KindDirectory,
 ): { readonly placed: Fragment; readonly middle: Position; readonly frames: readonly Box[] } {
-  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) => indexById(items);
-  const fragmentDesign = { ...emptyDesign(), nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) };
+  const fragmentDesign = {
+    ...emptyDesign(),
+    nodes: indexById(nodes),
+    edges: indexById(edges),
+    annotations: indexById(annotations),
+  };
   const { design, bounds, annotations: boxed } = sceneOf(fragmentDesign, kinds.isContainer);
   const placed = { nodes: [...design.nodes.values()], edges, annotations: [...design.annotations.values()], ...rest };
   const frames = boxed.flatMap(({ annotation, box }) => (annotation.type === "frame" ? [box] : []));

@@ -1,7 +1,6 @@
 import { useCallback, useMemo } from "react";
-import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { useMenuActions } from "./diagram-actions.ts";
@@ -14,22 +13,22 @@ interface FindDialogProps {
 
 /** Searches the text on the canvas and zooms to the selected result. */
 export function FindDialog({ open, onClose }: FindDialogProps) {
-  const design = useSession((state) => (open ? state.design : null));
-  return design === null ? null : <OpenFindDialog design={design} onClose={onClose} />;
+  return open && <OpenFindDialog onClose={onClose} />;
 }
 
-function OpenFindDialog({ design, onClose }: { readonly design: Design; readonly onClose: () => void }) {
+function OpenFindDialog({ onClose }: Pick<FindDialogProps, "onClose">) {
+  const design = useDesign();
   const session = useSessionCommands();
   const actions = useMenuActions();
   const all = useMemo(
     () =>
-      listSearchableItems(design).map(({ id, isEdge, view, ...text }) => ({
+      listSearchableItems(design).map(({ id, view, ...text }) => ({
         ...text,
         id: `${view?.id} ${id}`,
         onRun: () => {
           if (view) session.openView(view);
           if (id === view?.id) return;
-          session.select(isEdge ? [] : [id], isEdge ? [id] : []);
+          session.select([id], [id]);
           findById(actions, "fit-selection")?.run();
         },
       })),

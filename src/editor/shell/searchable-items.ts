@@ -12,7 +12,6 @@ interface SearchableItem {
   readonly label: string;
   /** The item's type, or the endpoints of a connection. */
   readonly hint: string;
-  readonly isEdge: boolean;
   /** The view to open. */
   readonly view?: View;
 }
@@ -23,10 +22,9 @@ export function listSearchableItems(design: Design): readonly SearchableItem[] {
     id,
     label: nodeName(design, id),
     hint: catalog.get(kind)?.title ?? kind,
-    isEdge: false,
   }));
   const views = [...design.views.values()].flatMap((view) => [
-    { id: view.id, label: recordName(view), hint: "View", isEdge: false, view },
+    { id: view.id, label: recordName(view), hint: "View", view },
     ...listAnnotations(layoutOf(design, view), design).map((item) => ({
       ...item,
       hint: `${item.hint} in ${recordName(view)}`,
@@ -35,7 +33,7 @@ export function listSearchableItems(design: Design): readonly SearchableItem[] {
   ]);
   const edges = [...design.edges.values()].flatMap(({ id, name = "", source, target }) => {
     const hint = `${nodeName(design, source)} → ${nodeName(design, target)}`;
-    return name.trim() === "" ? [] : [{ id, label: name, hint, isEdge: true }];
+    return name.trim() === "" ? [] : [{ id, label: name, hint }];
   });
   return [...nodes, ...listAnnotations(design, design), ...edges, ...views];
 }
@@ -44,6 +42,6 @@ function listAnnotations(layout: Design, design: Design): readonly SearchableIte
   return [...withLiveTables(layout, catalog, design).annotations.values()].flatMap(({ id, type, text = "" }) =>
     text.trim() === ""
       ? []
-      : [{ id, label: plainText(text).trim().replace(/\s+/g, " "), hint: annotationLabels[type], isEdge: false }],
+      : [{ id, label: plainText(text).trim().replace(/\s+/g, " "), hint: annotationLabels[type] }],
   );
 }

@@ -132,10 +132,10 @@ const regions: readonly string[] = ["text", "palette", "canvas", "style", "dial"
 /** Focus targets by priority: the region's selected item, and then its first focusable control. */
 const focusSelectors = [
   "[data-text-editor]",
-  '[role="tab"][aria-selected="true"]',
-  '[role="option"][tabindex="0"]',
   ".react-flow__node.selected",
   ".react-flow__node-component",
+  '[role="tab"][aria-selected="true"]',
+  '[role="option"][tabindex="0"]',
   '[role="slider"]',
   'input:is(:checked, :not([type="radio"]))',
   "input",

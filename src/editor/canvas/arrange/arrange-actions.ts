@@ -3,6 +3,7 @@ import { type Alignment, alignItems, distributeItems } from "#src/core/design/co
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/style-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { isLocked } from "#src/core/design/queries.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
@@ -79,7 +80,7 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
         const children = [...diagram.nodes.values(), ...diagram.annotations.values()].filter((item) =>
           ids.includes(item.parent ?? ""),
         );
-        const names = ids.map((id) => diagram.nodes.get(id)?.name ?? id).join(", ");
+        const names = nodeNames(diagram, ids).join(", ");
         if (session.runOrNotify(`Ungroup ${names}`, removeItems, { ids, children: "lift" }))
           session.select(idsOf(children), []);
       },

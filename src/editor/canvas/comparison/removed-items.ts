@@ -98,7 +98,7 @@ function translateScene(scene: Scene, { x, y }: Position): Scene {
   const translate = (box: Box): Box => ({ ...box, x: box.x + x, y: box.y + y });
   return {
     ...scene,
-    nodeBoxes: mapValues(scene.nodeBoxes, (box) => translate(box)),
+    nodeBoxes: mapValues(scene.nodeBoxes, translate),
     containers: scene.containers.map((container) => ({ ...container, box: translate(container.box) })),
     annotations: scene.annotations.map((annotation) => ({ ...annotation, box: translate(annotation.box) })),
   };

@@ -102,8 +102,7 @@ function listGhostItems({ nodes, containers, notes }: AddedItems): readonly Ghos
 }
 
 function revealGhosts(tools: CanvasTools, items: readonly GhostItem[]): void {
-  const ghosts = boundingBoxOf(items.map(({ box }) => box));
-  revealAddition(tools, ghosts);
+  revealAddition(tools, boundingBoxOf(items.map(({ box }) => box)));
 }
 
 function GhostNode({ node, box }: { readonly node: DesignNode; readonly box: Box }) {
