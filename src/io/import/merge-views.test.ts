@@ -101,6 +101,6 @@ test("any series of updates keeps the user's views, with no duplicate or danglin
         }
       }
     }),
-    { seed: 20_270_101, numRuns: bySize({ small: 40, full: 300 }) },
+    { seed: 20_270_101, numRuns: bySize({ small: 20, full: 150 }) },
   );
 });

@@ -72,6 +72,8 @@ class DslParser {
   readonly #sets = new Map<unknown, (element: Element) => boolean>();
   /** Relationships are added last, so they can name an element that's declared later. */
   readonly #deferred: (() => void)[] = [];
+  /** These run after the relationships are added, because they select neighbors. */
+  readonly #viewRules: (() => void)[] = [];
   #lineCount = 0;
 
   constructor(findFile: ReadInput["findFile"]) {
@@ -80,7 +82,7 @@ class DslParser {
 
   parse(file: SourceFile): Workspace {
     this.#readFile(file);
-    for (const run of this.#deferred) run();
+    for (const run of this.#deferred.concat(this.#viewRules)) run();
     return this.#workspace;
   }
 
@@ -218,7 +220,7 @@ class DslParser {
     for (const text of expressions) {
       // Each expression searches the whole model, so it counts toward the length limit.
       this.#lineCount += (elements.length + this.#deferred.length) / 2000;
-      this.#deferred.push(() => {
+      this.#viewRules.push(() => {
         if (!applyExpression(this.#workspace, view, text, keyword === "exclude", find))
           this.#warn(`In a view, “${text.slice(0, 60)}” is unsupported or matches no element.`, scope.at);
       });
