@@ -3,6 +3,7 @@ import { reject } from "#src/core/design/commands/command-result.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { nameKeyOf } from "./text-syntax/node-name-index.ts";
 import { parseTextSyntax } from "./text-syntax/parse-text-syntax.ts";
 import type { ParsedText } from "./text-syntax/parsed-text.ts";
 import { planText, type TextPlan } from "./text-syntax/plan-text.ts";
@@ -10,7 +11,7 @@ import { planText, type TextPlan } from "./text-syntax/plan-text.ts";
 /** Plans text that can refer to the design's components by ID as well as by name. */
 export function planEdit(design: Design, text: string): Pick<ParsedText, "nodes"> & { readonly plan: TextPlan } {
   const existing = [...design.nodes.values()];
-  const names = new Set(existing.map(({ id, name = id }) => normalizeForSearch(name)));
+  const names = new Set(existing.map(nameKeyOf));
   const parsed = parseTextSyntax(text, design);
   const nodes = parsed.nodes.map((node) => {
     const { name, isQuoted, isGroup } = node;

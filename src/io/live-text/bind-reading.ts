@@ -2,14 +2,11 @@ import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/d
 import { nextId } from "#src/core/design/ids.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { fromFacts, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
+import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 
 type IdLookup = (id: string) => string;
-
-export const nameKeyOf = ({ id = "", name = id }: { readonly id?: string; readonly name?: string }): string =>
-  normalizeForSearch(name);
 
 /** Maps the ID that a design's stored text gives a component to its ID in the design. */
 export function storedIdOf({ text }: Design): IdLookup {

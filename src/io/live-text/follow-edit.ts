@@ -1,7 +1,8 @@
 import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
 import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
-import { bindReading, nameKeyOf } from "./bind-reading.ts";
+import { nameKeyOf } from "../text-syntax/node-name-index.ts";
+import { bindReading } from "./bind-reading.ts";
 import { factTables, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
 import { readAlone } from "./read-text.ts";

@@ -9,6 +9,7 @@ import type { View } from "#src/core/design/views/view.ts";
 import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { titleIn } from "../with-wording.ts";
+import { compareText } from "./compare-text.ts";
 import { findHints } from "./find-hints.ts";
 import { findHeldLines, readEdit, renamedNote } from "./follow-edit.ts";
 import { mergeReading } from "./merge-reading.ts";
@@ -68,7 +69,7 @@ export function editText(
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
 
   const edited = pruneViews({ ...merged.value, views: mergeViews(base, before, after, open) });
-  const patches = isLiteral ? [] : viewPatches(after, edited);
+  const patches = isLiteral ? [] : viewPatches(compareText(after, edited));
   const stored = applyPatches(after.text, patches).split("\n");
   const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);
   const design: Design = {

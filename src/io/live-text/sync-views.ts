@@ -6,40 +6,32 @@ import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { withListedMembers } from "../text-syntax/plan-views.ts";
 import { writeView } from "../text-syntax/write-view.ts";
 import { addLines } from "./add-to-text.ts";
-import { onlyIn } from "./compare-text.ts";
-import { gap, type Patch } from "./text-patches.ts";
+import { type Comparison, onlyIn } from "./compare-text.ts";
+import { gap, type Patch, sliceOf } from "./text-patches.ts";
 import type { Reading } from "./text-view.ts";
 
 /** Pairs each view with its block. */
-function blocksOf({ design, parsed }: Reading) {
+function blocksOf({ design, parsed, text }: Reading) {
   return [...design.views.values()].flatMap((view, index) => {
     const block = parsed.views?.[index];
     if (block === undefined) return [];
-    const list = block.members.map(({ name, id, isJourney }) => [name, id, isJourney]).join();
+    const list = block.members.map(({ at }) => sliceOf(text, at)).join();
     return { ...block, id: view.id, view, list, foundCount: (view.members?.length ?? 0) + (view.journey ? 1 : 0) };
   });
 }
 
-/** Rewrites or removes the blocks that differ from the design's views, or are out of order. */
-export function restateViews(reading: Reading, wanted: Design): readonly Patch[] {
-  const write = (view: View): string => writeView(wanted, view, reading.design, reading.ids);
-  const remaining = [...wanted.views.values()].filter(({ id }) => reading.design.views.has(id));
-  return blocksOf(reading).flatMap(({ id, view, at, comments }) => {
-    const next = wanted.views.has(id) && remaining.shift();
+/** Adds, rewrites, and removes blocks until they state the design's views in order. */
+export function viewPatches(reading: Comparison): readonly Patch[] {
+  const { design, wanted, ids } = reading;
+  const write = (view: View): string => writeView(wanted, view, design, ids);
+  const unwritten = [...wanted.views.values()];
+  const patches = blocksOf(reading).flatMap(({ id, view, at, comments }) => {
+    const next = wanted.views.has(id) && unwritten.shift();
     const text = next ? write(next) : gap;
     return text === write(view) ? [] : { ...at, text: [...comments, text].join("\n") };
   });
-}
-
-export function addViews(reading: Reading, wanted: Design): readonly Patch[] {
-  const { design, ids } = reading;
-  const missing = [...wanted.views.values()].filter(({ id }) => !design.views.has(id));
-  const lines = missing.map((view) => writeView(wanted, view, design, ids));
-  return addLines(reading, design.views.size === 0 ? ["", ...lines] : lines, true);
-}
-
-export function viewPatches(reading: Reading, wanted: Design): readonly Patch[] {
-  return [...restateViews(reading, wanted), ...addViews(reading, wanted)];
+  const lines = unwritten.map(write);
+  return [...patches, ...addLines(reading, design.views.size === 0 ? ["", ...lines] : lines, true)];
 }
 
 /**

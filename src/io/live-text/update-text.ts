@@ -1,9 +1,10 @@
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { definedFields, indexById, keyBy, lookUpAll } from "#src/core/util/collections.ts";
+import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { describeOmissions, writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import { addEdges, addJourneys, addNodes } from "./add-to-text.ts";
-import { bindReading, nameKeyOf, storedIdOf } from "./bind-reading.ts";
+import { bindReading, storedIdOf } from "./bind-reading.ts";
 import { type Comparison, compareText, findDifferences } from "./compare-text.ts";
 import { hasOpenBrace, readStoredText, readText } from "./read-text.ts";
 import { commentsIn, removeExtras, removeLeftovers } from "./remove-from-text.ts";
@@ -16,7 +17,7 @@ import {
   stripValues,
 } from "./restate-facts.ts";
 import { rewordFacts } from "./reword-facts.ts";
-import { addViews, restateViews, viewPatches } from "./sync-views.ts";
+import { viewPatches } from "./sync-views.ts";
 import { applyPatches, insert, type Patch, remove, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";
@@ -50,7 +51,8 @@ export function updateText(design: Design): Reading {
 
 /** An export is written again, with its own title and notes. */
 function updateExport(reading: Reading, design: Design): Reading {
-  if (findDifferences(reading.design, design).length + viewPatches(reading, design).length === 0) return reading;
+  if (findDifferences(reading.design, design).length + viewPatches(compareText(reading, design)).length === 0)
+    return reading;
   const { declarations, notes } = reading.parsed;
   const byName = keyBy([...design.nodes.values()], recordName);
   const comments = [...(declarations?.notes ?? []), ...notes].map((note, index): Annotation => {
@@ -94,7 +96,7 @@ function repair(start: Comparison): Comparison {
   const steps: readonly Step[] = [
     (comparison) => (hasOpenBrace(comparison) ? [insert(comparison.text.length, "\n}")] : []),
     // A deleted member is recognized only while another line still has it.
-    (comparison) => restateViews(comparison, comparison.wanted),
+    (comparison) => (comparison.parsed.views ? viewPatches(comparison) : []),
     addIds,
     removeExtras,
     removeExtras,
@@ -107,7 +109,7 @@ function repair(start: Comparison): Comparison {
     restateNodes,
     restateEdges,
     restateJourneys,
-    (comparison) => addViews(comparison, comparison.wanted),
+    viewPatches,
     // A guessed type depends on everything else, so it's written only if nothing else changed.
     (comparison) => (seen.has(comparison.text) ? restateNodes(comparison, true) : []),
   ];

@@ -21,7 +21,7 @@ import {
 import { Draft } from "../text-syntax/design-draft.ts";
 import { canReplicate } from "../text-syntax/edge-roles.ts";
 import { planDesignFacts } from "../text-syntax/facts/design-facts.ts";
-import { baseNameOf } from "../text-syntax/node-name-index.ts";
+import { baseNameOf, nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
 import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
@@ -41,7 +41,7 @@ const indexes = new WeakMap<Design, DesignIndex>();
 
 function indexOf(design: Design): DesignIndex {
   return getOrCreate(indexes, design, () => ({
-    namesakes: groupBy(design.nodes.values(), (node) => normalizeForSearch(recordName(node))),
+    namesakes: groupBy(design.nodes.values(), nameKeyOf),
     baseNames: new Set([...design.nodes.values()].map(recordName).map(baseNameOf)),
     outgoing: groupBy(design.edges.values(), ({ source }) => source),
     writtenNames: new Map(),

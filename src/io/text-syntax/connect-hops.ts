@@ -14,7 +14,7 @@ import type { Draft } from "./design-draft.ts";
 import type { EdgePlanner, PlannedEdge } from "./edge-planner.ts";
 import { canReplicate } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
-import type { CallOptions, ExactFact, ParsedArrow, ParseWarning } from "./parsed-text.ts";
+import type { CallOptions, ExactFact, ParsedArrow, Warn } from "./parsed-text.ts";
 
 /** A call in a journey block. Its target can be behind routers and proxies. */
 export interface Hop extends PlannedEdge {
@@ -25,10 +25,9 @@ export interface Hop extends PlannedEdge {
 }
 
 /** Resolves groups to their members. Returns nothing for an arrow that routes don't list, such as a fallback. */
-export function toHops(hop: Hop, { nodes }: Draft, groups: GroupResolver): readonly Hop[] {
-  const kindOf = (id: string): string => nodes.get(id)?.kind ?? "";
+export function toHops(hop: Hop, draft: Draft, groups: GroupResolver): readonly Hop[] {
   const { meaning, flow, isFallback } = hop;
-  const [from, to] = [kindOf(hop.source), kindOf(hop.target)];
+  const [from, to] = [draft.kindOf(hop.source), draft.kindOf(hop.target)];
   const isReplication =
     flow.settings["mode"] === "replication" ||
     (roleOf(from) === "store" && roleOf(to) === "replica") ||
@@ -36,7 +35,7 @@ export function toHops(hop: Hop, { nodes }: Draft, groups: GroupResolver): reado
   if (meaning === "shows" || isFallback || flow.settings["condition"] === "fallback" || isReplication) return [];
   const link = meaning === "reads" && roleOf(to) === "broker" ? { source: hop.target, target: hop.source } : hop;
   const membersAt = (end: "source" | "target") =>
-    groups.resolve(link, end).ids.filter((id) => roleOf(kindOf(id)) !== "container");
+    groups.resolve(link, end).ids.filter((id) => roleOf(draft.kindOf(id)) !== "container");
   return membersAt("source").flatMap((source) =>
     membersAt("target").flatMap((target) => (source === target ? [] : [{ ...hop, source, target }])),
   );
@@ -112,12 +111,7 @@ function connectionValues({
 }
 
 /** Adds the connections that the blocks need, and applies the settings that belong to a connection, such as timeouts. */
-export function connectHops(
-  hops: readonly Hop[],
-  draft: Draft,
-  planner: EdgePlanner,
-  warn: (warning: ParseWarning) => void,
-): void {
+export function connectHops(hops: readonly Hop[], draft: Draft, planner: EdgePlanner, warn: Warn): void {
   for (const { source, target, at } of findUnconnected(hops, draft)) {
     // With no calls of its own, the connection serves only the routes that list it.
     planner.draw({ source, target, at, meaning: "calls", flow: { settings: { calls: {} }, text: "" } });

@@ -1,9 +1,10 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
-import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
+import type { Design, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import { nodeNames, recordName } from "#src/core/design/names.ts";
-import { findById, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { excluding, findById, groupBy, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { findMovedNodes } from "./move-into-groups.ts";
 import type { Mention } from "./plan-text.ts";
 
 /** Longer lists end with a count of the remaining names. */
@@ -21,9 +22,9 @@ export function formatUndoLabel(
   if (blocks.length > 0)
     return `${blocks.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatRecords(blocks)}`;
   const nameOf = (id: string) => findById(nodes, id)?.name || design.nodes.get(id)?.name || id;
-  const newNames = nodes.filter(({ id }) => !design.nodes.has(id)).map(({ id }) => nameOf(id));
+  const newNames = newIn(design.nodes, nodes).map(({ id }) => nameOf(id));
   if (newNames.length > 0) return `Add ${formatNames(newNames)}`;
-  const newEdges = edges.filter(({ id }) => !design.edges.has(id));
+  const newEdges = newIn(design.edges, edges);
   const [firstEdge] = newEdges;
   if (firstEdge !== undefined) {
     return newEdges.length === 1
@@ -46,30 +47,21 @@ export function formatNotice(
   design: Design,
   blocks: readonly Journey[],
 ): string {
-  const nodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
-  const edgeCount = edges.filter(({ id }) => !design.edges.has(id)).length;
-  const added = blocks.filter(({ id }) => !design.journeys.has(id));
-  const restated = blocks.filter(({ id }) => design.journeys.has(id));
+  const added = newIn(design.journeys, blocks);
+  const restated = excluding(blocks, added);
   const unrated = added.filter(({ ratePerSecond, users }) => (ratePerSecond ?? users) === undefined);
   const items = [
     added.length > 0 && formatRecords(added),
-    nodeCount > 0 ? formatQuantity(nodeCount, "component") : edgeCount > 0 && formatQuantity(edgeCount, "connection"),
+    formatIfAny(newIn(design.nodes, nodes).length, "component") ||
+      formatIfAny(newIn(design.edges, edges).length, "connection"),
   ].filter((item) => item !== false);
   const sentences = [
     restated.length > 0 && `Changed ${formatRecords(restated)}.`,
     items.length > 0 && `Added ${joinWithAnd(items)}.`,
     views.length > 0 && `Saved ${formatRecords(views, "view")}.`,
-    unrated.length > 0 && `Set a rate for ${formatNames(unrated.map(({ id, name = id }) => name))} under Journeys.`,
+    unrated.length > 0 && `Set a rate for ${formatNames(unrated.map(recordName))} under Journeys.`,
   ];
   return joinNonEmpty(sentences, " ") || "Updated the design.";
-}
-
-/** Returns the existing components that move into a group. */
-function findMovedNodes(nodes: RecordBatch["nodes"], design: Design): RecordBatch["nodes"] {
-  return nodes.filter(({ id, parent }) => {
-    const existing = design.nodes.get(id);
-    return existing !== undefined && parent !== undefined && existing.parent !== parent;
-  });
 }
 
 /** Returns true if an existing component's type, name, or settings change. Moving or resizing doesn't count. */
@@ -98,37 +90,44 @@ export function summarizePlan(
   first: Mention | undefined,
   blocks: readonly Journey[],
 ): string {
-  const newNodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
-  const newEdges = edges.filter(({ id }) => !design.edges.has(id)).length;
+  const newNodeCount = newIn(design.nodes, nodes).length;
+  const newEdges = newIn(design.edges, edges).length;
   const moved = findMovedNodes(nodes, design);
-  const parentIds = new Set(moved.map(({ parent = "" }) => parent));
-  const into = [...parentIds].map((parentId) => {
-    const inside = moved.filter(({ parent }) => parent === parentId);
-    const name = findById(nodes, parentId)?.name || design.nodes.get(parentId)?.name || parentId;
-    return `${formatNames(inside.map(({ id, name = id }) => name))} into ${name}`;
-  });
+  const into = Array.from(
+    groupBy(moved, ({ parent = "" }) => parent),
+    ([parentId, inside]) => {
+      const name = findById(nodes, parentId)?.name || design.nodes.get(parentId)?.name || parentId;
+      return `${formatNames(inside.map(recordName))} into ${name}`;
+    },
+  );
   const changes = nodes.filter((node) => isChanged(node, design)).length + edges.length - newEdges;
-  const start = first === undefined || first.isNew ? undefined : design.nodes.get(first.node);
-  const added = blocks.filter(({ id }) => !design.journeys.has(id));
-  const restated = blocks.filter(({ id }) => design.journeys.has(id));
+  const start = first && design.nodes.get(first.node);
+  const added = newIn(design.journeys, blocks);
+  const restated = excluding(blocks, added);
   const kept = [...design.journeys.values()].filter(
     ({ id, source }) => added.some((each) => each.source === source) && restated.every((each) => each.id !== id),
   );
   const sources = formatNames(nodeNames(design, unique(kept.map(({ source }) => source))));
-  const journeys = [
-    ...(added.length > 0 ? [`Adds ${formatRecords(added)}`] : []),
-    ...(restated.length > 0 ? [`${added.length > 0 ? "changes" : "Changes"} ${formatRecords(restated)}`] : []),
-    ...(kept.length > 0 ? [`keeps ${formatQuantity(kept.length, "existing journey")} from ${sources}`] : []),
-  ];
-  return [
-    ...journeys,
-    ...(newNodeCount > 0 ? [formatQuantity(newNodeCount, "new component")] : []),
-    ...(newEdges > 0 ? [formatQuantity(newEdges, "connection")] : []),
-    ...into,
-    ...views.map((view) => `${design.views.has(view.id) ? "changes" : "new"} view ${recordName(view)}`),
-    ...(changes > 0 ? [formatQuantity(changes, "change")] : []),
-    ...(requirements || prices ? ["design settings"] : []),
-    ...(annotations.length > 0 ? [formatQuantity(annotations.length, "note")] : []),
-    ...(start !== undefined && newEdges > 0 ? [`from ${recordName(start)}`] : []),
-  ].join(", ");
+  return joinNonEmpty(
+    [
+      added.length > 0 && `Adds ${formatRecords(added)}`,
+      restated.length > 0 && `${added.length > 0 ? "changes" : "Changes"} ${formatRecords(restated)}`,
+      kept.length > 0 && `keeps ${formatQuantity(kept.length, "existing journey")} from ${sources}`,
+      formatIfAny(newNodeCount, "new component"),
+      formatIfAny(newEdges, "connection"),
+      ...into,
+      ...views.map((view) => `${design.views.has(view.id) ? "changes" : "new"} view ${recordName(view)}`),
+      formatIfAny(changes, "change"),
+      (requirements || prices) && "design settings",
+      formatIfAny(annotations.length, "note"),
+      start && newEdges > 0 && `from ${recordName(start)}`,
+    ],
+    ", ",
+  );
+}
+
+const formatIfAny = (count: number, noun: string): string | false => count > 0 && formatQuantity(count, noun);
+
+function newIn<Item extends { readonly id: string }>(table: Table<Item>, items: readonly Item[]): Item[] {
+  return items.filter(({ id }) => !table.has(id));
 }

@@ -43,6 +43,15 @@ export class Draft {
     return { ...this.before, ...this.fields, nodes, edges, journeys, annotations };
   }
 
+  /** The connections that aren't display-only. */
+  get calls(): readonly DesignEdge[] {
+    return [...this.edges.values()].filter(({ drawnOnly }) => !drawnOnly);
+  }
+
+  kindOf(id: string): string {
+    return this.nodes.get(id)?.kind ?? "";
+  }
+
   /** Creates a unique ID from the first of `candidates` that has characters allowed in an ID. */
   newId(...candidates: readonly string[]): string {
     const prefix = candidates.map((candidate) => toIdSlug(candidate)).find((slug) => slug !== "item") ?? "item";

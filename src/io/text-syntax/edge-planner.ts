@@ -5,6 +5,7 @@ import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
@@ -16,7 +17,7 @@ import { referringFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
-import type { CallOptions, ParsedArrow, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { CallOptions, ParsedArrow, ParsedEndpoint, TextRange, Warn } from "./parsed-text.ts";
 
 /** An arrow from one component or group to another. */
 export interface PlannedEdge extends Omit<ParsedEndpoint, "nodeIndex">, Pick<ParsedArrow, "at" | "meaning"> {
@@ -32,7 +33,7 @@ export class EdgePlanner {
   readonly drawnIds: string[] = [];
   readonly #draft: Draft;
   readonly #groups: GroupResolver;
-  readonly #warn: (warn: ParseWarning) => void;
+  readonly #warn: Warn;
   /** Edge IDs by source and target. */
   readonly #byEnds = new Map<string, string[]>();
   /** The IDs of the edges that this text labeled. */
@@ -42,7 +43,7 @@ export class EdgePlanner {
   readonly #fractions = new Map<string, { readonly fraction: number; readonly calls: number | undefined }>();
   readonly #dashed = new Set<string>();
 
-  constructor(draft: Draft, groups: GroupResolver, warn: (warn: ParseWarning) => void) {
+  constructor(draft: Draft, groups: GroupResolver, warn: Warn) {
     this.#draft = draft;
     this.#groups = groups;
     this.#warn = warn;
@@ -254,7 +255,7 @@ export class EdgePlanner {
   }
 
   #kind(id: string): string {
-    return this.#draft.nodes.get(id)?.kind ?? "";
+    return this.#draft.kindOf(id);
   }
 
   #role(id: string): string | undefined {
@@ -265,7 +266,7 @@ export class EdgePlanner {
   #touchesEmptyGroup(source: string, target: string, at: TextRange): boolean {
     const empty = [source, target].find((id) => this.#role(id) === "container");
     if (empty !== undefined) {
-      const name = this.#draft.nodes.get(empty)?.name ?? empty;
+      const name = nodeName(this.#draft, empty);
       this.#warn({ at, text: `${name} is empty, so this connection is display-only.` });
     }
     return empty !== undefined;

@@ -4,7 +4,7 @@ import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { tierOf } from "#src/core/inference/orient-lines.ts";
 import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
-import { appendTo, getOrCreate, idsOf } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, idsOf, indexById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
@@ -12,8 +12,8 @@ type Link = Pick<DesignEdge, "source" | "target">;
 
 /** Picks the members of a group that a connection to or from the group attaches to. */
 export class GroupResolver {
-  readonly #nodes = new Map<string, Member>();
-  readonly #children = new Map<string, Member[]>();
+  readonly #nodes: Map<string, Member>;
+  readonly #children: Map<string | undefined, Member[]>;
   readonly #findLinks: () => Iterable<Link>;
   readonly #members = new Map<string, readonly Member[]>();
   #links: readonly Link[] | undefined;
@@ -21,11 +21,8 @@ export class GroupResolver {
   /** @param findLinks returns all calls, including those that aren't added yet */
   constructor(nodes: Iterable<Member>, findLinks: () => Iterable<Link>) {
     this.#findLinks = findLinks;
-    for (const node of nodes) {
-      this.#nodes.set(node.id, node);
-      if (node.parent === undefined) continue;
-      appendTo(this.#children, node.parent, node);
-    }
+    this.#nodes = indexById([...nodes]);
+    this.#children = groupBy(this.#nodes.values(), ({ parent }) => parent);
   }
 
   /**

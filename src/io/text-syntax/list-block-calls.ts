@@ -33,7 +33,7 @@ import {
   withSideCalls,
   withTypedShares,
 } from "./implied-calls.ts";
-import type { ParseWarning, TextRange } from "./parsed-text.ts";
+import type { TextRange, Warn } from "./parsed-text.ts";
 
 /** A route's call, with the arrow that it comes from. */
 export type PlacedCall = RouteCall & { readonly at: TextRange };
@@ -44,7 +44,7 @@ interface Block {
   readonly journey: Journey;
   /** The callers that make only the written calls, with only the written values. */
   readonly exactCallers: ReadonlySet<string>;
-  readonly warn: (warning: ParseWarning) => void;
+  readonly warn: Warn;
 }
 
 /** The calls with which a router passes on another router's hop, and the hop's calls per request. */

@@ -2,13 +2,13 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { zoneAndRegion } from "#src/core/compile/resolve/network-distance.ts";
 import { runsInZones, zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import { withContainerPadding } from "#src/core/design/commands/update-containment.ts";
-import type { DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { type Box, offsetBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/geometry/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
-import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 
@@ -20,12 +20,7 @@ import type { Draft } from "./design-draft.ts";
 export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): ReadonlySet<string> {
   const { before, nodes } = draft;
   const unplaced = new Set(added);
-  const movedByParent = new Map<string, string[]>();
-  for (const { id, parent } of nodes.values()) {
-    const existing = before.nodes.get(id);
-    if (parent === undefined || existing === undefined || existing.parent === parent) continue;
-    appendTo(movedByParent, parent, id);
-  }
+  const movedByParent = groupBy(findMovedNodes([...nodes.values()], before), ({ parent = "" }) => parent);
   if (movedByParent.size === 0) return added;
   const { nodeBoxes, containers, annotations } = sceneOf(before, kindDirectory.isContainer);
   const boxes = new Map<string, Box>([
@@ -36,12 +31,13 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
     ),
   ]);
 
-  for (const [parentId, ids] of movedByParent) {
+  for (const [parentId, moved] of movedByParent) {
+    const ids = idsOf(moved);
     const container = nodes.get(parentId);
     const inside = new Set(ids.flatMap((id) => [id, ...descendantsOf(before, id)]));
     const isPinnedInside = (id: string) => inside.has(before.annotations.get(id)?.pinnedTo ?? "");
-    const pinned = [...boxes].flatMap(([id, box]) => (isPinnedInside(id) ? [box] : []));
-    const padded = withContainerPadding(boundingBoxOf([...lookUpAll(boxes, ids), ...pinned]));
+    const pinned = [...boxes.keys()].filter(isPinnedInside);
+    const padded = withContainerPadding(boundingBoxOf(lookUpAll(boxes, [...ids, ...pinned])));
     const minWidth = container === undefined ? 0 : minContainerWidth(container);
     const hasLongTitle = minWidth > Math.max(padded.width, emptyContainerSize.width);
     const groupBounds = hasLongTitle ? { ...padded, width: minWidth } : padded;
@@ -52,9 +48,9 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
       nodes.set(parentId, { ...container, position: { x, y }, size: { width, height } });
       unplaced.delete(parentId);
     }
-    for (const id of ids) {
-      const [node, box] = [nodes.get(id), boxes.get(id)];
-      if (node === undefined) continue;
+    for (const node of lookUpAll(nodes, ids)) {
+      const { id } = node;
+      const box = boxes.get(id);
       const { position: _, ...unpositioned } = node;
       if (wrapsInPlace && box !== undefined)
         nodes.set(id, { ...unpositioned, position: offsetBetween(groupBounds, box) });
@@ -65,6 +61,14 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
     }
   }
   return unplaced;
+}
+
+/** Returns the existing components that move into a group. */
+export function findMovedNodes(nodes: readonly DesignNode[], design: Design): readonly DesignNode[] {
+  return nodes.filter(({ id, parent }) => {
+    const existing = design.nodes.get(id);
+    return existing !== undefined && parent !== undefined && existing.parent !== parent;
+  });
 }
 
 function isZonal(node: DesignNode): boolean {

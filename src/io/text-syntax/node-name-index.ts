@@ -1,6 +1,6 @@
 import type { DesignNode } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
-import { idsOf, unique } from "#src/core/util/collections.ts";
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { getOrCreate, idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 interface NodeQuery {
@@ -12,6 +12,9 @@ interface NodeQuery {
   readonly matchesBaseName: boolean;
   readonly fits: (node: DesignNode) => boolean;
 }
+
+export const nameKeyOf = ({ id = "", name = id }: { readonly id?: string; readonly name?: string }): string =>
+  normalizeForSearch(name);
 
 /** Returns the normalized name without its qualifier in parentheses, or null if it has no qualifier. */
 export function baseNameOf(name: string): string | null {
@@ -35,13 +38,9 @@ export class NodeNameIndex {
 
   /** Adds or updates a component. */
   add(node: DesignNode): void {
-    const name = normalizeForSearch(recordName(node));
-    const same = this.#byName.get(name);
-    if (same === undefined) this.#byName.set(name, new Map([[node.id, node]]));
-    else same.set(node.id, node);
+    getOrCreate(this.#byName, nameKeyOf(node), () => new Map()).set(node.id, node);
     const baseName = baseNameOf(node.name ?? "");
-    if (baseName !== null)
-      this.#byBaseName.set(baseName, (this.#byBaseName.get(baseName) ?? new Map()).set(node.id, node));
+    if (baseName !== null) getOrCreate(this.#byBaseName, baseName, () => new Map()).set(node.id, node);
   }
 
   /**
@@ -61,6 +60,12 @@ export class NodeNameIndex {
     const candidates = inside.length > 0 ? inside : found;
     if (candidates.length > 1) this.ties.push(idsOf(candidates));
     return candidates.find(({ id }) => this.#selected.has(id)) ?? candidates.at(-1) ?? null;
+  }
+
+  /** Finds a component in any group, by its name or else by a spelling such as "pg". */
+  findAnywhere(name: string): DesignNode | null {
+    const query = { parentGroup: null, matchesBaseName: true, fits: () => true };
+    return this.find({ ...query, names: [name] }) ?? this.find({ ...query, names: [recognizeName(name).name] });
   }
 
   /** Makes a name unique by appending the first unused number if needed. */

@@ -6,6 +6,7 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { Cursor } from "./cursor.ts";
 import { exactItem } from "./declarations/exact-items.ts";
 import { fieldsOf, readFact } from "./declarations/record-facts.ts";
+import { nameKeyOf } from "./node-name-index.ts";
 import { takeNode } from "./parse-node.ts";
 import type { ExactFact, ParsedJourney, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
 import { takeQuoted } from "./quoted-text.ts";
@@ -112,11 +113,11 @@ function readHeaderValues(
 
 export function journeysNamed(design: Pick<Design, "journeys"> | undefined, name: string): readonly Journey[] {
   const wanted = normalizeForSearch(name);
-  return [...(design?.journeys.values() ?? [])].filter((each) => normalizeForSearch(recordName(each)) === wanted);
+  return [...(design?.journeys.values() ?? [])].filter((each) => nameKeyOf(each) === wanted);
 }
 
 export function similarJourneyName(design: Pick<Design, "journeys"> | undefined, wanted: string): string | null {
-  const names = [...(design?.journeys.values() ?? [])].map(({ id, name = id }) => name);
+  const names = [...(design?.journeys.values() ?? [])].map(recordName);
   return findClosestMatch(wanted, names);
 }
 

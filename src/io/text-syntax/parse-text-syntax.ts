@@ -276,11 +276,15 @@ class TextSyntaxParser {
     if (this.#journey !== null) this.#journey.sourceIndex ??= index;
     chain.add(index, this.#isFallback);
     this.#isFallback = false;
+    this.#lastNodeInLine = index;
+    this.#continueAfter(index);
+    return index;
+  }
+
+  #continueAfter(node?: number): void {
     this.#isAfterComma = false;
     this.#closedListSize = 0;
-    this.#lastNodeInLine = index;
-    this.#adjacentNode = index;
-    return index;
+    this.#adjacentNode = node;
   }
 
   #update(index: number | undefined, fields: Partial<ParsedNode>): void {
@@ -311,9 +315,7 @@ class TextSyntaxParser {
     this.#update(groupIndex, { isGroup: true, body: at });
     this.#outerScopes.push(this.#scope);
     this.#scope = { groupIndex, chain: new Chain() };
-    this.#isAfterComma = false;
-    this.#closedListSize = 0;
-    this.#adjacentNode = undefined;
+    this.#continueAfter();
   }
 
   #close(): void {
@@ -335,9 +337,7 @@ class TextSyntaxParser {
     if (arrow !== null) this.#arrows.push(this.#journey === null ? arrow : { ...arrow, journey });
     for (const { nodeIndex, at, text } of unattachedLabels) this.#addNote(at, text, nodeIndex);
     this.#isFallback = false;
-    this.#isAfterComma = false;
-    this.#closedListSize = 0;
-    this.#adjacentNode = undefined;
+    this.#continueAfter();
   }
 
   #endChain(): void {

@@ -17,6 +17,8 @@ export interface ParseWarning {
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
 }
 
+export type Warn = (warning: ParseWarning) => void;
+
 /** A mistake that keeps the whole text from being applied. */
 export interface TextError extends Pick<Problem, "code" | "message" | "expected"> {
   readonly at: TextRange;
@@ -246,11 +248,7 @@ export interface ParsedText {
   /** Facts about the whole design, as in "design (3 zones)". */
   readonly facts?: readonly Fact[];
   /** Adds a sequence diagram's journeys, once its connections exist. `ids` has the node ID of each parsed component. */
-  readonly addSequence?: (
-    draft: Draft,
-    ids: readonly string[],
-    warn: (warning: ParseWarning) => void,
-  ) => readonly Journey[];
+  readonly addSequence?: (draft: Draft, ids: readonly string[], warn: Warn) => readonly Journey[];
   readonly notes: readonly ParsedNote[];
   readonly warnings: readonly ParseWarning[];
 }

@@ -14,8 +14,8 @@ import type {
   ParsedEndpoint,
   ParsedNode,
   ParsedText,
-  ParseWarning,
   TextRange,
+  Warn,
 } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 
@@ -39,7 +39,7 @@ export function planConnections(
   ids: readonly string[],
   selected: ReadonlySet<string>,
   draft: Draft,
-  warn: (warn: ParseWarning) => void,
+  warn: Warn,
 ): { readonly hops: readonly Hop[]; readonly links: readonly PlannedLink[]; readonly truncatedAt: TextRange | null } {
   let truncatedAt: TextRange | null = null;
   const selectedEnds = [...selected].filter((id) => draft.before.nodes.has(id)).map((node) => ({ node }));
@@ -90,7 +90,7 @@ export function planConnections(
   for (const planned of plannedEdges) {
     if (planned.arrow.journey !== undefined) {
       const callee = nodes[planned.callee ?? -1];
-      const own = callee && flowOf(callee, draft.nodes.get(planned.target)?.kind ?? "");
+      const own = callee && flowOf(callee, draft.kindOf(planned.target));
       const shared = listOptions(planned);
       const settings = { ...shared?.settings, ...own?.settings, ...planned.flow?.settings };
       const flow = { text: "", ...shared, ...own, ...planned.flow, settings };
@@ -115,7 +115,7 @@ export function planConnections(
   if (plan.isTruncated) truncatedAt ??= hops.at(-1)?.at ?? null;
   for (const [index, id] of ids.entries()) {
     const component = nodes[index];
-    const flow = component === undefined ? null : flowOf(component, draft.nodes.get(id)?.kind ?? "");
+    const flow = component === undefined ? null : flowOf(component, draft.kindOf(id));
     if (component === undefined || flow === null || routedCallees.has(index)) continue;
     const calls = callsByIndex.get(index) ?? callsOf(id, flow, draft);
     if (calls.length === 0)
@@ -152,10 +152,9 @@ function orientTwoWayArrows(edges: PlannedEdge[], { before, nodes }: Draft): voi
 
 /** A worker whose only input is a cache that it "reads from" takes its jobs from there, as Sidekiq does from Redis. */
 function orientJobQueues(edges: PlannedEdge[], draft: Draft): void {
-  const kindOf = (id: string): string | undefined => draft.nodes.get(id)?.kind;
   for (const [index, { label, ...edge }] of edges.entries()) {
     const { meaning, source, target } = edge;
-    if (meaning !== "reads" || kindOf(source) !== "worker" || kindOf(target) !== "cache") continue;
+    if (meaning !== "reads" || draft.kindOf(source) !== "worker" || draft.kindOf(target) !== "cache") continue;
     const hasInput =
       [...draft.journeys.values()].some((journey) => journey.source === source) ||
       [...edges, ...draft.edges.values()].some((other) => other.target === source) ||
@@ -163,7 +162,7 @@ function orientJobQueues(edges: PlannedEdge[], draft: Draft): void {
         (other) =>
           other.source === source &&
           other.meaning === "reads" &&
-          catalog.get(kindOf(other.target) ?? "")?.role === "broker",
+          catalog.get(draft.kindOf(other.target))?.role === "broker",
       );
     if (!hasInput)
       edges[index] = {
@@ -211,8 +210,7 @@ function flowOf(component: ParsedNode, kind: string): Omit<CallOptions, "text"> 
  * Returns the calls that options typed after a component's name apply to: its incoming calls. If it has none, a timeout
  * and retries apply to its outgoing calls.
  */
-function callsOf(node: string, { fraction }: Omit<CallOptions, "text">, { edges }: Draft): readonly string[] {
-  const calls = [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
+function callsOf(node: string, { fraction }: Omit<CallOptions, "text">, { calls }: Draft): readonly string[] {
   const incoming = calls.filter(({ target }) => target === node);
   const own = incoming.length > 0 || fraction !== undefined ? incoming : calls.filter(({ source }) => source === node);
   return idsOf(own);

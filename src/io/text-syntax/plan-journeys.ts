@@ -16,7 +16,7 @@ import type { Draft } from "./design-draft.ts";
 import { leadingOperation, reachedNodes, withUnusedAsyncCalls } from "./implied-calls.ts";
 import { listBlockCalls, listExactCalls } from "./list-block-calls.ts";
 import { journeysNamed, similarJourneyName } from "./parse-journey-header.ts";
-import type { ParsedJourney, ParsedText, ParseWarning, TextError } from "./parsed-text.ts";
+import type { ParsedJourney, ParsedText, TextError, Warn } from "./parsed-text.ts";
 import { guessMixesBeside, withoutUsers } from "./plan-rates.ts";
 import { withSlos } from "./plan-slos.ts";
 
@@ -25,12 +25,12 @@ export class JourneyPlanner {
   readonly #parsed: ParsedText;
   readonly #ids: readonly string[];
   readonly #draft: Draft;
-  readonly #warn: (warning: ParseWarning) => void;
+  readonly #warn: Warn;
   /** The blocks by journey ID. */
   readonly #blocks = new Map<string, ParsedJourney>();
 
   /** @param ids the node ID of each parsed component */
-  constructor(parsed: ParsedText, ids: readonly string[], draft: Draft, warn: (warning: ParseWarning) => void) {
+  constructor(parsed: ParsedText, ids: readonly string[], draft: Draft, warn: Warn) {
     this.#parsed = parsed;
     this.#ids = ids;
     this.#draft = draft;

@@ -21,7 +21,7 @@ import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { findIgnoredQualifier } from "./facts/split-name.ts";
 import { namesProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedNode, ParseWarning } from "./parsed-text.ts";
+import type { ParsedNode, Warn } from "./parsed-text.ts";
 import { withoutGuessedSettings } from "./plan-settings.ts";
 
 export const undecided = "undecided";
@@ -42,7 +42,7 @@ export function planNode(
   parentId: string | null,
   draft: Draft,
   nameIndex: NodeNameIndex,
-  warn: (warn: ParseWarning) => void,
+  warn: Warn,
 ): { readonly id: string; readonly preset: Settings | null } {
   const resolved = resolveName(component, warn);
   if (resolved.name.length > limits.labelLength)
@@ -99,7 +99,7 @@ function isWithin({ nodes }: Draft, id: string | null, other: string): boolean {
   return false;
 }
 
-function resolveName(component: ParsedNode, warn: (warn: ParseWarning) => void): ResolvedName {
+function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
   const { name, typeText, isQuoted, isGroup } = component;
   const own = isQuoted ? { name, kind: null } : recognizeName(name, isGroup);
   const server = resolveModelServer(component, own.name);
@@ -203,12 +203,7 @@ function kindByAmounts(component: ParsedNode): string | null {
 }
 
 /** An existing component keeps a type that the user set. */
-function withKind(
-  node: DesignNode,
-  component: ParsedNode,
-  resolved: ResolvedName,
-  warn: (warn: ParseWarning) => void,
-): DesignNode {
+function withKind(node: DesignNode, component: ParsedNode, resolved: ResolvedName, warn: Warn): DesignNode {
   const kind = (resolved.isExplicit ? resolved.kind : null) ?? kindByAmounts(component);
   if (kind === null) return node;
   const confirmed = resolved.isExplicit ? confirmGuesses(node, ["kind"]) : node;

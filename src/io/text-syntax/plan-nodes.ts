@@ -9,7 +9,8 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import { callFactKeys } from "./facts/fact-meanings.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedNode, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
+import { nameKeyOf } from "./node-name-index.ts";
+import type { ParsedNode, ParsedText, ParseWarning, TextRange, Warn } from "./parsed-text.ts";
 import { planNode, resolveNewNode } from "./plan-node.ts";
 import { resolvePercentage, withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
 import { mergeAmounts } from "./read-amounts.ts";
@@ -28,7 +29,7 @@ export function planNodes(
   { nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">,
   draft: Draft,
   nameIndex: NodeNameIndex,
-  warn: (warning: ParseWarning) => void,
+  warn: Warn,
   maxNewNodes = Number.POSITIVE_INFINITY,
 ): PlannedNodes {
   const ids: string[] = [];
@@ -121,7 +122,7 @@ function haveDifferentChains({ nodes, arrows }: Pick<ParsedText, "nodes" | "arro
   return first !== "" && second !== "" && first !== second;
 }
 
-function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: (warning: ParseWarning) => void): ParsedNode {
+function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: Warn): ParsedNode {
   const before = new Map<string, unknown>(Object.entries(earlier));
   const amounts = Object.entries(later).filter(isAmount);
   const replacesFact = later.facts?.some(({ key, value }) =>
@@ -140,10 +141,9 @@ function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: (warning: P
 
 /** Lets a line name a group before the line that has the group's braces. */
 function withGroupReferences(nodes: readonly ParsedNode[], { before }: Draft): readonly ParsedNode[] {
-  const keyOf = ({ name = "" }: { readonly name?: string }): string => normalizeForSearch(name);
   const groups = keyBy(
     nodes.filter(({ isGroup, name }) => isGroup && name !== ""),
-    keyOf,
+    nameKeyOf,
   );
   if (groups.size === 0) return nodes;
   // A component can have the same name as a group, as in "api { api }".
@@ -152,9 +152,9 @@ function withGroupReferences(nodes: readonly ParsedNode[], { before }: Draft): r
     node.hasExactId ||
     node.imported !== undefined ||
     (!node.isGroup && (node.parentIndex ?? node.typeText ?? node.rates ?? node.instances) !== undefined);
-  for (const node of [...nodes.filter(isDistinct), ...before.nodes.values()]) groups.delete(keyOf(node));
+  for (const node of [...nodes.filter(isDistinct), ...before.nodes.values()]) groups.delete(nameKeyOf(node));
   return nodes.map((node) => {
-    const group = node.isGroup ? undefined : groups.get(keyOf(node));
+    const group = node.isGroup ? undefined : groups.get(nameKeyOf(node));
     return group === undefined ? node : { ...node, isGroup: true, ...(group.typeText && { typeText: group.typeText }) };
   });
 }

@@ -6,10 +6,10 @@ import {
   type Box,
   bottomOf,
   boxBetween,
-  type LineSegment,
   overlaps,
   roundPoint,
   type Size,
+  segmentsAlong,
 } from "#src/core/design/geometry/box.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -59,7 +59,7 @@ export class NotePlanner {
         : [{ annotation, nodeId }];
     });
     const isEarly = ({ nodeId }: Note) =>
-      nodeId !== null && added.has(nodeId) && !kindDirectory.isContainer(draft.nodes.get(nodeId)?.kind ?? "");
+      nodeId !== null && added.has(nodeId) && !kindDirectory.isContainer(draft.kindOf(nodeId));
     this.#all = newNotes;
     this.#later = newNotes.filter((note) => !isEarly(note));
     const stackHeights = new Map<string, number>();
@@ -98,7 +98,7 @@ export class NotePlanner {
     const taken: Box[] = [...nodeBoxes.values(), ...annotations.map(({ box }) => box)];
     const boxes = new Map<string, Box>([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
     const lines = [...routeScene(scene, catalog).values()].flatMap(({ points }) =>
-      points.slice(1).map((to, index) => boxOfLine([points[index] ?? to, to])),
+      segmentsAlong(points).map((segment) => boxBetween(...segment)),
     );
     let y = maxOf(taken, (box) => bottomOf(box), bottomOf(bounds)) + noteGap;
     for (const { annotation, nodeId } of this.#later) {
@@ -136,7 +136,7 @@ function findFreePosition(nodeBox: Box, size: Size, taken: readonly Box[], lines
       const box = { x: nodeBox.x + x, y: nodeBox.y + y, ...size };
       if (taken.some((other) => overlaps(box, other))) continue;
       const line = noteLeaderLine(box, nodeBox);
-      const path = line === null ? box : boxOfLine(line);
+      const path = line === null ? box : boxBetween(...line);
       const crossed = taken.filter((other) => other !== nodeBox && overlaps(path, other)).length;
       const covered = lines.filter((other) => overlaps(box, other)).length;
       const cost = distance + index + penalties.crossed * crossed + penalties.covered * covered;
@@ -145,8 +145,4 @@ function findFreePosition(nodeBox: Box, size: Size, taken: readonly Box[], lines
     if (best !== null && best.cost <= distance) break;
   }
   return best?.notePosition ?? below(nodeBox);
-}
-
-function boxOfLine([from, to]: LineSegment): Box {
-  return boxBetween(from, to);
 }

@@ -13,7 +13,7 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
-import type { ParsedNode, ParsedRate, ParseWarning } from "./parsed-text.ts";
+import type { ParsedNode, ParsedRate, Warn } from "./parsed-text.ts";
 
 /**
  * Assigns the typed rates, in order, to the journeys that start at this component, matching read rates to reads and
@@ -24,7 +24,7 @@ export function planRates(
   node: DesignNode,
   component: Pick<ParsedNode, "at" | "rates" | "readFraction">,
   draft: Draft,
-  warn: (warn: ParseWarning) => void,
+  warn: Warn,
   blocks: readonly Journey[] = [],
 ): void {
   const { at, readFraction } = component;

@@ -6,7 +6,7 @@ import { recordName } from "#src/core/design/names.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { interpretFacts, replicationFactorKeys, type TypedSettings } from "./facts/fact-meanings.ts";
-import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
+import type { Amounts, ParsedNode, Warn } from "./parsed-text.ts";
 
 function firstSetting(kind: string, ...keys: readonly string[]): string | undefined {
   const known = kindDirectory.numericSettings(kind);
@@ -110,7 +110,7 @@ export function withAmounts(
   node: DesignNode,
   component: Amounts & Pick<ParsedNode, "at">,
   preset: Settings | null,
-  warn: (warn: ParseWarning) => void,
+  warn: Warn,
 ): DesignNode {
   const { kind } = node;
   const typed: TypedSettings[] = [];

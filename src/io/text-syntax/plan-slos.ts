@@ -1,9 +1,11 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, definedFields, keyBy, unique } from "#src/core/util/collections.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { definedFields, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Draft } from "./design-draft.ts";
-import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { Amounts, ParsedNode, TextRange, Warn } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 
 /**
@@ -11,13 +13,8 @@ import { resolvePercentage } from "./plan-settings.ts";
  * journeys that reach the component.
  * @param ids the node ID of each parsed component
  */
-export function planSlos(
-  components: readonly ParsedNode[],
-  ids: readonly string[],
-  draft: Draft,
-  warn: (warn: ParseWarning) => void,
-): void {
-  let callers: ReadonlyMap<string, readonly string[]> | undefined;
+export function planSlos(components: readonly ParsedNode[], ids: readonly string[], draft: Draft, warn: Warn): void {
+  const incoming = groupBy(draft.calls, ({ target }) => target);
   for (const [index, component] of components.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
     const slos = resolvePercentage(component, node?.kind ?? "");
@@ -26,11 +23,9 @@ export function planSlos(
     const all = [...draft.journeys.values()];
     let journeys = all.filter(({ source }) => source === node.id);
     if (journeys.length === 0) {
-      callers ??= findCallers(draft);
-      const upstream = new Set([node.id]);
-      for (const id of upstream) for (const caller of callers.get(id) ?? []) upstream.add(caller);
+      const upstream = reachableFrom([node.id], (id) => incoming.get(id)?.map(({ source }) => source));
       journeys = all.filter(({ source }) => upstream.has(source));
-      const sources = unique(journeys.map(({ source }) => draft.nodes.get(source)?.name ?? source));
+      const sources = unique(journeys.map(({ source }) => nodeName(draft, source)));
       const text =
         sources.length === 0
           ? "This SLO is ignored because no traffic reaches it. Add a rate, as in “users 1k/s p99 < 200ms”."
@@ -41,19 +36,11 @@ export function planSlos(
   }
 }
 
-function findCallers({ edges }: Draft): ReadonlyMap<string, readonly string[]> {
-  const callers = new Map<string, string[]>();
-  for (const { source, target, drawnOnly } of edges.values()) {
-    if (drawnOnly !== true) appendTo(callers, target, source);
-  }
-  return callers;
-}
-
 export function withSlos(
   journey: Journey,
   { latencyTargets, availability }: Amounts,
   at: TextRange,
-  warn: (warn: ParseWarning) => void,
+  warn: Warn,
 ): Journey {
   if ((availability ?? 0) > 1) {
     warn({ at, text: "Availability can't be above 100%, so these SLOs are ignored." });

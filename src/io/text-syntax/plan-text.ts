@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
-import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
@@ -16,7 +16,7 @@ import { planDesignFacts, withPeakRates } from "./facts/design-facts.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedText, ParseWarning, TextError, TextRange } from "./parsed-text.ts";
+import type { ParsedText, ParseWarning, TextError, TextRange, Warn } from "./parsed-text.ts";
 import { type PlannedLink, planConnections } from "./plan-connections.ts";
 import { JourneyPlanner } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
@@ -165,29 +165,16 @@ export function formatTextError({ message, expected }: TextError): string {
 }
 
 /** Warns if a rate is set on a component that has callers, because the rate adds to their traffic. */
-function warnAboutRates(
-  { nodes }: ParsedText,
-  ids: readonly string[],
-  draft: Draft,
-  warn: (warn: ParseWarning) => void,
-): void {
-  const withRates = nodes.flatMap((component, index) => {
+function warnAboutRates({ nodes }: ParsedText, ids: readonly string[], draft: Draft, warn: Warn): void {
+  for (const [index, { at, rates }] of nodes.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
-    return component.rates !== undefined && node !== undefined && catalog.get(node.kind)?.role !== "source"
-      ? [{ part: component, node }]
-      : [];
-  });
-  if (withRates.length === 0) return;
-  const called = new Set(
-    [...draft.edges.values()].filter((edge) => edge.drawnOnly !== true).map(({ target }) => target),
-  );
-  for (const { part: component, node } of withRates) {
-    if (!called.has(node.id)) continue;
-    warn({
-      at: component.at,
-      text: `${recordName(node)} already has callers, so this rate adds a separate journey.`,
-      isNote: true,
-    });
+    if (!rates || !node || catalog.get(node.kind)?.role === "source") continue;
+    if (draft.calls.some(({ target }) => target === node.id))
+      warn({
+        at,
+        text: `${recordName(node)} already has callers, so this rate adds a separate journey.`,
+        isNote: true,
+      });
   }
 }
 
@@ -199,10 +186,7 @@ export function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { cen
     ...definedFields({ center, viewport }),
   });
   for (const id of new Set([...positions.keys(), ...sizes.keys()])) {
-    const placed = {
-      ...(positions.has(id) ? { position: positions.get(id) } : {}),
-      ...(sizes.has(id) ? { size: sizes.get(id) } : {}),
-    } as Pick<Annotation, "position" | "size">;
+    const placed = definedFields({ position: positions.get(id), size: sizes.get(id) });
     const [node, annotation] = [draft.nodes.get(id), draft.annotations.get(id)];
     if (node !== undefined) draft.nodes.set(id, { ...node, ...placed });
     else if (annotation !== undefined) draft.annotations.set(id, { ...annotation, ...placed });

@@ -1,33 +1,30 @@
 import { limits } from "#src/core/design/limits.ts";
-import { recordName } from "#src/core/design/names.ts";
 import { withViewFields } from "#src/core/design/views/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
+import { nameKeyOf } from "./node-name-index.ts";
 import { journeysNamed } from "./parse-journey-header.ts";
-import type { ParsedText, ParseWarning } from "./parsed-text.ts";
+import type { ParsedText, Warn } from "./parsed-text.ts";
 
 /** Returns one view per block. Call this once all components and journeys exist. */
 export function planViews(
   { views = [] }: ParsedText,
   draft: Draft,
   nameIndex: NodeNameIndex,
-  warn: (warning: ParseWarning) => void,
+  warn: Warn,
 ): readonly View[] {
   // Views can share a name, so each is updated only once.
-  const unmatched = groupBy(draft.before.views.values(), (view) => normalizeForSearch(recordName(view)));
-  const find = (name: string) =>
-    nameIndex.find({ names: [name], parentGroup: null, matchesBaseName: true, fits: () => true });
+  const unmatched = groupBy(draft.before.views.values(), nameKeyOf);
   return views.map((block) => {
     const members = new Set<string>();
     let journey: string | undefined;
     for (const { at, name, id = "", isJourney } of block.members) {
       const record = isJourney
         ? journeysNamed(draft, name)[0]
-        : (draft.nodes.get(id) ?? find(name) ?? find(recognizeName(name).name) ?? draft.nodes.get(name));
+        : (draft.nodes.get(id) ?? nameIndex.findAnywhere(name) ?? draft.nodes.get(name));
       const noun = isJourney ? "journey" : "component or group";
       if (!record) warn({ at, text: `No ${noun} is named “${name}”. Check the name, or add it outside the view.` });
       else if (!isJourney) members.add(record.id);

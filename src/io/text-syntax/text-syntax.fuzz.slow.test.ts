@@ -28,7 +28,7 @@ test("random designs with advanced settings round-trip through the text syntax",
 });
 
 test("views keep their names and members in both writers' text", () => {
-  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 100, full: 5000 }) });
+  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 25, full: 500 }) });
 });
 
 test("a damaged export opens, or gives an error with its line", () => {

@@ -1,4 +1,3 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning } from "./parsed-text.ts";
 
@@ -59,13 +58,6 @@ export function unknownValue(value: string, from: number, effect = "it's ignored
 
 /** Reads "api with 9 widgets" as the existing API and an ignored value, so that it doesn't add a second component. */
 export function withExistingNames(parsed: ParsedText, index: NodeNameIndex): ParsedText {
-  const exists = (name: string): boolean =>
-    index.find({
-      names: [name, recognizeName(name).name],
-      parentGroup: null,
-      matchesBaseName: true,
-      fits: () => true,
-    }) !== null;
   let { warnings } = parsed;
   const nodes = parsed.nodes.map((node) => {
     const [unknown] = node.isQuoted || node.isForcedNew || node.imported ? [] : findUnknownAmount(node.name, 0);
@@ -73,7 +65,7 @@ export function withExistingNames(parsed: ParsedText, index: NodeNameIndex): Par
       .slice(0, unknown?.at.from ?? 0)
       .replace(/\s(?:with|has|at)\s.*/i, "")
       .trim();
-    if (name === "" || exists(node.name) || !exists(name)) return node;
+    if (name === "" || index.findAnywhere(node.name) || !index.findAnywhere(name)) return node;
     const { text } = unknownValue(node.name.slice(name.length).trim(), 0);
     warnings = [...warnings.filter(({ at }) => at.from < node.at.from || at.to > node.at.to), { at: node.at, text }];
     return { ...node, name };

@@ -2,14 +2,12 @@ import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
-import { recordName } from "#src/core/design/names.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft, RecordFacts } from "../design-draft.ts";
 import type { PairField } from "../facts/setting-pairs.ts";
-import type { CallOptions, ExactFact, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
+import { nameKeyOf } from "../node-name-index.ts";
+import type { CallOptions, ExactFact, ParsedNode, TextRange, Warn } from "../parsed-text.ts";
 import { type Facts, fieldsOf, fromFacts, guessKeyOf, mapReferences, readFact, toFacts } from "./record-facts.ts";
-
-type Warn = (warning: ParseWarning) => void;
 
 /** Matches one item after a colon or a comma. Its value can be JSON. */
 export const exactItem =
@@ -30,7 +28,7 @@ export function referringFacts({ fields = [], inRoute }: Partial<CallOptions>): 
 export function resolveNames(facts: readonly ExactFact[], draft: Draft, at: TextRange, warn: Warn): Facts {
   return mapReferences(new Map(facts), (table, name) => {
     const found = [...draft[table].values()].find(
-      (record) => name === `@${record.id}` || normalizeForSearch(recordName(record)) === normalizeForSearch(name),
+      (record) => name === `@${record.id}` || nameKeyOf(record) === normalizeForSearch(name),
     );
     if (!found)
       warn({ at, text: `No ${table === "nodes" ? "component" : "journey"} is named “${name}”, so it's ignored.` });

@@ -8,10 +8,8 @@ import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Draft } from "../design-draft.ts";
-import type { Amounts, Fact, ParsedNode, ParsedText, ParseWarning } from "../parsed-text.ts";
+import type { Amounts, Fact, ParsedNode, ParsedText, Warn } from "../parsed-text.ts";
 import { type PairField, readPair } from "./setting-pairs.ts";
-
-type Warn = (warning: ParseWarning) => void;
 
 const priceFields: readonly PairField[] = [
   { name: "discount", title: "Discount", unit: "ratio" },

@@ -8,7 +8,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { ascending, hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
+import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange, Warn } from "../parsed-text.ts";
 import { readPair } from "./setting-pairs.ts";
 
 /** The component that a fact describes. */
@@ -146,7 +146,7 @@ export function interpretFacts(
   node: DesignNode,
   amounts: Amounts & Pick<ParsedNode, "at">,
   preset: Settings | null,
-  warn: (warning: ParseWarning) => void,
+  warn: Warn,
 ): readonly TypedSettings[] {
   const [kind, { facts }] = [catalog.get(node.kind), amounts];
   if (kind === undefined || facts === undefined) return [];

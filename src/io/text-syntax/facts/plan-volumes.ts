@@ -10,14 +10,14 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../design-draft.ts";
-import type { ParseWarning } from "../parsed-text.ts";
+import type { Warn } from "../parsed-text.ts";
 import { planRates } from "../plan-rates.ts";
 
 /** Estimates for a message and a web asset. */
 const assumedBytes = { write: 1e3, read: 1e5 };
 
 /** Turns each data volume, such as "50 TB/month", into a size per call, or into a rate if its sender has none. */
-export function planVolumes(draft: Draft, warn: (warning: ParseWarning) => void): void {
+export function planVolumes(draft: Draft, warn: Warn): void {
   if (draft.volumes.length === 0) return;
   const ratesOf = meanCallRates(inferTraffic(draft.design), catalog);
   for (const { edgeId, at, bytesPerSecond, isInbound } of draft.volumes) {
