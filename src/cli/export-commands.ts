@@ -10,7 +10,7 @@ import { print } from "./standard-streams.ts";
 export function addExportCommands(root: Command): void {
   root
     .command("report")
-    .description("write a design report of up to four pages, plus one for a large diagram")
+    .description("write a design report of up to four pages, plus a large diagram and the views")
     .argument("<file>", `design file, ${importedInput}`)
     .requiredOption(
       "--out <file>",

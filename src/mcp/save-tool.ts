@@ -38,9 +38,9 @@ export async function saveDesign(args: ToolArguments, environment: McpEnvironmen
 
 /** Matches by name, because a design that's typed again can get different IDs. */
 function listRemoved(before: Design, after: Design): readonly string[] {
-  const listItems = ({ nodes, edges, journeys, scenarios, annotations, decisions }: Design): string[] => [
-    ...Object.entries({ Component: nodes, Journey: journeys, Scenario: scenarios }).flatMap(([noun, table]) =>
-      namedItems(table, noun).map(({ name }) => `${noun} ${name}`),
+  const listItems = ({ nodes, edges, journeys, scenarios, views, annotations, decisions }: Design): string[] => [
+    ...Object.entries({ Component: nodes, Journey: journeys, Scenario: scenarios, View: views }).flatMap(
+      ([noun, table]) => namedItems(table, noun).map(({ name }) => `${noun} ${name}`),
     ),
     ...[...edges.values()].map((edge) => `Connection ${nodeNames({ nodes }, [edge.source, edge.target]).join(" → ")}`),
     ...[...journeys.values()].flatMap(({ id, name = id, route }) => (route ? `Route of ${name}` : [])),

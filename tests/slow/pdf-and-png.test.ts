@@ -135,7 +135,8 @@ async function templateContext(id: string): Promise<ReportContext> {
 test.each(bySize({ small: ["microservices-platform"], full: templates.map(({ id }) => id) }))(
   "the report for %s has at most four filled pages, no text below 7 pt, and its actions on page one",
   async (id) => {
-    const document = buildReport(await templateContext(id));
+    const context = await templateContext(id);
+    const document = buildReport({ ...context, design: { ...context.design, views: new Map() } });
     await expectFourPages(document, "a4");
     expect(await findMissingText(document, await expectFourPages(document, "letter"))).toEqual([]);
   },
@@ -150,6 +151,15 @@ test.each(bySize({ small: realisticDesigns.filter(({ id }) => id === "food"), fu
   },
 );
 
+test("a report ends with its views, each on the page of its title, with no text below 7 pt", async () => {
+  const context = await templateContext("microservices-platform");
+  const read = await readPdf(await writePdf(buildReport(context), { paper: "letter" }));
+  const figures = read.pages.flatMap((page) => page.split("View:").slice(1));
+  expect(figures).toEqual([...context.design.views].map(() => expect.stringContaining("outside this view")));
+  expect(read.pages.at(-1)).toContain("View:");
+  for (const { minFontSize } of await measurePages(read)) expect(minFontSize).toBeGreaterThanOrEqual(6.995);
+});
+
 test("a report with long names, many journeys, long goals, and a long scaling plan fits on four pages", async () => {
   const { design, scalingPlan, report: _, ...context } = await templateContext("microservices-platform");
   if (scalingPlan === undefined) throw new Error("Expected a scaling plan");
@@ -163,6 +173,7 @@ test("a report with long names, many journeys, long goals, and a long scaling pl
   );
   const crowded = {
     ...design,
+    views: new Map(),
     about: {
       summary: long().repeat(20),
       goals: range(50).map(() => long()),

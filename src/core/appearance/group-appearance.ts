@@ -118,16 +118,19 @@ function countBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key):
  */
 export function enteringRate(
   design: Design,
-  { design: visible, merged }: CollapsedView,
+  { design: visible, merged, shownAs }: CollapsedView,
   catalog: Catalog,
   id: string,
   rateOf: RateOf,
 ): CardMetric | null {
+  const hidden = design.shown?.hidden;
+  const outside = [...design.edges.values()].filter(({ source, target }) => hidden?.has(source) || hidden?.has(target));
   for (const [end, direction] of [
     ["target", "in"],
     ["source", "out"],
   ] as const) {
     const edges = [...merged].flatMap(([drawn, all]) => (visible.edges.get(drawn)?.[end] === id ? all : []));
+    edges.push(...outside.filter((edge) => shownAs.get(edge[end]) === id));
     const rate = totalRate(edges, rateOf);
     if (rate === null) continue;
     const { value, label } = throughputMetric(rate, rateNounOf(design, catalog, edges));

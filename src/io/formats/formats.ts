@@ -83,7 +83,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     title: "Structurizr",
     extension: "dsl",
     preserves:
-      "People, containers, and relationships with their types, counts, modes, and conditions. Zones are deployment nodes.",
+      "People, containers, and relationships with their types, counts, modes, and conditions. Zones are deployment nodes. Views are container views.",
     loses: "Rates, other settings, and positions.",
     write: async (input) => (await import("./structurizr/write.ts")).writeStructurizr(input),
     reader: { folder: "structurizr", order: 5, fileTypes: [".dsl"] },

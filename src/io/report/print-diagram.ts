@@ -129,7 +129,7 @@ export class DiagramPrinter {
       const drawn = this.draw(zoom);
       const captions = [...remarks, ...this.captionsOf(drawn)];
       const height = space.height - Math.min(maxCaptionHeight, estimateCaptionHeight(captions, space.width));
-      const legend = placeLegend(drawn, { width: space.width, height });
+      const legend = placeLegend(drawn, { width: space.width, height }, this.context.design.shown !== undefined);
       if (legend.zoom >= zoom || legend.zoom <= 0) {
         return {
           zoom: Math.min(zoom, legend.zoom),
@@ -183,7 +183,7 @@ interface PlacedLegend extends Size {
 }
 
 /** Puts the legend below the diagram or beside it, whichever leaves the diagram larger. */
-function placeLegend({ legend, extent }: DrawnDiagram, space: Size): PlacedLegend {
+function placeLegend({ legend, extent }: DrawnDiagram, space: Size, isView: boolean): PlacedLegend {
   const layOut = (isBeside: boolean): PlacedLegend => {
     const drawn = drawLegend(
       legend,
@@ -199,7 +199,8 @@ function placeLegend({ legend, extent }: DrawnDiagram, space: Size): PlacedLegen
     return { svg: drawn.svg, width, height, isBeside, zoom: zoomToFit(extent, remaining) };
   };
   const [below, beside] = [layOut(false), layOut(true)];
-  return beside.zoom > below.zoom && beside.height <= space.height ? beside : below;
+  // The side column would truncate a view's longer labels.
+  return !isView && beside.zoom > below.zoom && beside.height <= space.height ? beside : below;
 }
 
 /** Joins the diagram and its legend in an SVG that has the canvas's coordinates. */

@@ -20,9 +20,9 @@ export function viewTitle(diagram: Design): string {
 
 export const outsideLabel = "Connections that lead outside this view";
 
-/** The count straddles the card's bottom right corner. */
+/** As on the canvas, the count moves to the corner of a zoomed-out card, whose tag is below it. */
 export function outsideCountBox(card: Box, scale: number): Box {
-  return { x: rightOf(card) - 18, y: bottomOf(card) - 7, width: 30 * scale, height: 18 * scale };
+  return { x: rightOf(card) - (scale > 1 ? 12 : 40), y: bottomOf(card) - 4.5, width: 30 * scale, height: 18 * scale };
 }
 
 export function drawOutsideCount(box: Box, count: number | "n", { panel, edge, muted }: DiagramPalette): string {

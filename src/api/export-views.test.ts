@@ -1,0 +1,86 @@
+import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import type { View } from "#src/core/design/views/view.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { drawDesign } from "./draw-design.ts";
+import { editDesign } from "./edit-design.ts";
+import { type ExportOptions, exportDesign } from "./export-design.ts";
+
+const model = withLayout(
+  sketchFrom(`Shoppers (client) 100/s -> Cart (service) ~> Kafka ~> Mailer (worker)
+Backend { Cart -> Store }`),
+);
+const note = { id: "why", type: "note", text: "At least once", position: { x: 0, y: 300 } } as const;
+const design: Design = {
+  ...model,
+  views: indexById<View>([
+    { id: "v1", name: "Order events", members: ["cart", "kafka"], annotations: [note] },
+    { id: "v2", name: "Empty" },
+  ]),
+};
+
+const draw = (view: string): string => drawDesign(design, { view, allNumbers: true }, false);
+const write = async (extension: string, options: ExportOptions = {}): Promise<string> =>
+  String(await exportDesign(design, extension, options, { renderImage: async () => "", writePdf: async () => "" }));
+const pagesOf = (xml: string): readonly string[] => xml.match(/<diagram .*?<\/diagram>/gs) ?? [];
+
+function expectWholeDesign(text: string): void {
+  const read = openFile("a", new TextEncoder().encode(text), kindDirectory);
+  expect(read.ok && printDesignFile(read.value)).toBe(printDesignFile(design));
+}
+
+test("draws a view with its title, notes, outside connections, and the traffic of a hidden client", () => {
+  const svg = draw("Order events");
+  for (const text of ["Order events, 2 of 5 components", "At least once", ">+2<", ">+1<", "outside this view"])
+    expect(svg).toContain(text);
+  expect(svg).toMatch(/Cart,[^<]* 100\sreq\/s/);
+  expect(svg).not.toMatch(/>(?:Shoppers|Mailer|Store)</);
+  expectWholeDesign(drawDesign(design, { view: "v1" }, true));
+});
+
+test("a collapsed group counts the traffic from outside the view", () => {
+  const view: View = { id: "v", members: ["backend"], nodes: [{ id: "backend", collapsed: true }] };
+  expect(drawDesign({ ...model, views: indexById([view]) }, { view: "v" }, false)).toMatch(/100\sreq\/s in/);
+});
+
+test("finds a view by name or ID in any letter case, and lists the choices otherwise", () => {
+  expect(draw("ORDER EVENTS")).toBe(draw("V1"));
+  expect(draw("everything")).toBe(drawDesign(model, { allNumbers: true }, false));
+  expect(draw("empty")).not.toMatch(/NaN|Infinity/);
+  expect(() => draw("billing")).toThrow('"Everything", "Order events", "Empty"');
+  expect(() => drawDesign(design, { view: "v1", focus: "cart" }, false)).toThrow("can't be combined with view");
+});
+
+test("a draw.io file has a page per view, and imports whole in any page order", async () => {
+  const xml = await write(".drawio");
+  const pages = pagesOf(xml);
+  expect(pages.map((page) => /name="(.*?)"/.exec(page)?.[1])).toEqual(["Everything", "Order events", "Empty"]);
+  expect(pages[1]?.match(/edge="1"/g)).toHaveLength(1);
+  expect(pages[1]).toContain("+2 outside");
+  expectWholeDesign(xml);
+  expectWholeDesign(`<mxfile>${pages.toReversed().join("")}</mxfile>`);
+});
+
+test.each(["v1", "Everything"])("a draw.io file of only %s imports whole", async (view) => {
+  const xml = await write(".drawio", { view });
+  expect(pagesOf(xml)).toHaveLength(1);
+  expectWholeDesign(xml);
+});
+
+test("a report ends with the views that have content", async () => {
+  const [main, ...views] = (await write(".md")).split("## View: ");
+  expect(main).toContain("## Assumptions");
+  expect(views).toEqual([expect.stringMatching(/^Order events.*mermaid.*Kafka.*Cart/s)]);
+  expect(views[0]).not.toContain("Mailer");
+  expectWholeDesign(await write(".html"));
+});
+
+test("an edit keeps the views, without the components that it removes", () => {
+  const { views } = editDesign(design, { text: "Cart -> Redis", remove: ["Kafka"] }).design;
+  expect([...views.values()]).toMatchObject([{ members: ["cart"], annotations: [note] }, { name: "Empty" }]);
+});
