@@ -17,15 +17,13 @@ function openLink(data: string): string {
 const linkOf = (text: string) => `d1.${deflateRawSync(text).toString("base64url")}`;
 const validLink = packDesign(manyScriptsDesign());
 
-test("every design round-trips through a share link, which fits in a chat without either its views or its notes", async () => {
+test("every design round-trips through a share link that is short enough for chat apps", async () => {
   for (const design of await exportTestDesigns()) {
     for (const sent of [design, withoutNotes(design)]) {
       const data = packDesign(sent);
       expect(openLink(data)).toBe(printDesignFile(sent));
-      expect(data.length, design.name).toBeLessThan(linkLimits.documents);
+      expect(data.length, design.name).toBeLessThan(linkLimits.chats);
     }
-    for (const sent of [{ ...design, views: new Map() }, withoutNotes(design)])
-      expect(packDesign(sent).length, design.name).toBeLessThan(linkLimits.chats);
   }
 });
 

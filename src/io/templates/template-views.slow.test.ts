@@ -5,7 +5,7 @@ import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 
 test.each(["social-feed", "slow-backend", "microservices-platform", "notifications", "payment-on-ramp"])(
-  "each view of %s is a subset with a complete layout and no overlaps",
+  "each view of %s is a subset with no overlaps",
   async (id) => {
     const design = await templateDesign(id);
     const report = reportOf(design);
@@ -13,7 +13,8 @@ test.each(["social-feed", "slow-backend", "microservices-platform", "notificatio
     for (const view of design.views.values()) {
       const diagram = diagramOf(design, view);
       expect(diagram.shown?.hidden.size, view.id).toBeGreaterThan(0);
-      expect(withDiagramLayout(design, view, diagram)).toEqual(view);
+      // Some views store no layout, so that their template fits in a chat message as a link.
+      if (view.nodes) expect(withDiagramLayout(design, view, diagram)).toEqual(view);
       expect(findLayoutErrors(visiblePart(diagram), report, 0.85).errors, view.id).toEqual([]);
     }
   },

@@ -115,6 +115,7 @@ class DesignNormalizer {
     const normalized = table === "nodes" ? this.#kind(record, path) : record;
     return mapValues(normalized, (key, value) => {
       const here = [...path, key];
+      if (table === "views") return mapItems(value, (item, index) => this.#record(key, item, [...here, index]));
       if (key === "settings" && isPlainRecord(value))
         return this.#numbers(value, this.#numericKeysOf(table, normalized), here);
       const numbers = numericNestedKeys.get(key);
