@@ -33,7 +33,7 @@ export function newViewEntries(actions: readonly Action[], state: SessionState):
   const named = actions.flatMap((action) =>
     action.id.startsWith("new-view") ? { ...action, name: action.name.replace("New view: ", "") } : [],
   );
-  return actionEntries(idsOf(named), named, state, () => true);
+  return actionEntries(idsOf(named), named, state);
 }
 
 /** Registers the actions that create views, which a design without views also needs. */
