@@ -154,8 +154,8 @@ test.each(bySize({ small: realisticDesigns.filter(({ id }) => id === "food"), fu
 test("a report ends with its views, each on the page of its title, with no text below 7 pt", async () => {
   const context = await templateContext("microservices-platform");
   const read = await readPdf(await writePdf(buildReport(context), { paper: "letter" }));
-  const figures = read.pages.flatMap((page) => page.split("View:").slice(1));
-  expect(figures).toEqual([...context.design.views].map(() => expect.stringContaining("outside this view")));
+  const sections = read.pages.flatMap((page) => page.split("View:").slice(1));
+  expect(sections).toEqual([...context.design.views].map(() => expect.stringContaining("outside this view")));
   expect(read.pages.at(-1)).toContain("View:");
   for (const { minFontSize } of await measurePages(read)) expect(minFontSize).toBeGreaterThanOrEqual(6.995);
 });

@@ -4,7 +4,7 @@ import { type Block, type Blocks, heading, type ReportDocument } from "./documen
 import { estimateHeight } from "./estimate-height.ts";
 import { textArea } from "./page-layout.ts";
 import type { ReportContext, RowLimit } from "./report-context.ts";
-import { buildDiagramSegments, buildStressDiagrams, buildViewFigures } from "./report-diagram.ts";
+import { buildDiagramSegments, buildStressDiagrams, buildViewSections } from "./report-diagram.ts";
 import { assumptionAppendix, componentAppendix, latencyAppendix, methodologyAppendix } from "./sections/appendix.ts";
 import { assumptionSection } from "./sections/assumptions.ts";
 import { availabilitySection } from "./sections/availability.ts";
@@ -55,7 +55,7 @@ export function buildReport(context: ReportContext, { isFull = false }: ReportOp
   // Smaller diagrams usually print with their counts.
   const isLarge = page.diagramPage.length > 0 || withoutShapes(context.design).nodes.size > 12;
   const deployment = isFull || isLarge ? deploymentSection(context, isFull ? Number.POSITIVE_INFINITY : 40) : [];
-  const laterPages = [...buildViewFigures(context), ...(isFull ? detailedSections(context) : [])];
+  const laterPages = [...buildViewSections(context), ...(isFull ? detailedSections(context) : [])];
   const layOut = (fraction: number, sequences: SequenceDetail, questionTables: QuestionDetail, risks = minRisks) => {
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);
     const [first, sections] = fillFirstPage(page, [

@@ -37,16 +37,16 @@ export function buildPageDiagram(context: DiagramContext, height: number): Repor
   return { ...describeDiagram(context, "Diagram"), ...printed, svg: embedInSvg(printed.svg, printDesignFile(design)) };
 }
 
-/** Renders each view that has content as a titled figure, in the text column or else on a page of its own. */
-export function buildViewFigures(context: DiagramContext): Blocks {
+/** Renders each view that has content with a title, in the text column or else on a page of its own. */
+export function buildViewSections(context: DiagramContext): Blocks {
   return [...context.design.views.values()].flatMap((view): Blocks => {
     const design = diagramOf(context.design, view);
     if (canvasItemCount(visiblePart(design)) === 0) return [];
     const name = `View: ${viewTitle(design)}`;
     const printer = new DiagramPrinter({ ...context, design }, context.report, {});
     const printed = printer.inline(textArea.height - 60) ?? printer.onPage();
-    const figure = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
-    return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [figure] }];
+    const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
+    return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [image] }];
   });
 }
 
