@@ -18,7 +18,7 @@ function toolsWith(nodeBoxes: readonly Box[], notes: readonly Box[] = []): Canva
   };
   return {
     canvas: { getState: () => ({ boxes }) },
-    session: { getDesign: () => design },
+    session: { getDiagram: () => design },
     view: { visibleArea: () => ({ x: 0, y: 0, width: 1000, height: 600 }), center: () => ({ x: 500, y: 300 }) },
   } as unknown as CanvasTools;
 }

@@ -13,7 +13,7 @@ const laptop = { width: 1440, height: 900 };
 function toolsWith(frame: Pick<Box, "width" | "height">, boxes: ReadonlyMap<string, Box>): CanvasTools {
   return {
     canvas: { getState: () => ({ ...emptyCanvas, boxes }) },
-    session: { getDesign: () => emptyDesign() },
+    session: { getDiagram: () => emptyDesign() },
     view: { measureOverlays: () => ({ frame, covered: [] }), center: () => ({ x: 0, y: 0 }) },
   } as unknown as CanvasTools;
 }
