@@ -1,16 +1,26 @@
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { definedFields, findById } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
-import { renderSvg } from "#src/io/svg/render-svg.ts";
+import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import { findFocusDiagram, findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
 import { analysisOf } from "./results.ts";
 import type { DrawOptions } from "./types.ts";
+
+function focusedJourney({ journeys, shown }: Design, report: RoutingReport): Required<RenderOptions>["journey"] {
+  const journey = journeys.get(shown?.view.journey ?? "");
+  const flow = findById(report.journeys, journey?.id)?.flow;
+  if (!journey || !flow) return null;
+  return { name: recordName(journey), isWrite: journey.operation === "write", path: journeySteps(flow) };
+}
 
 /** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */
 export function drawDesign(design: Design, options: DrawOptions, withSource: boolean): string {
@@ -43,8 +53,9 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
     });
   }
   const diagram = focus === undefined ? findViewDiagram(design, view) : findFocusDiagram(design, focus);
-  const report = analysisOf(design, options, { withFlows: diagram !== design });
+  const report = analysisOf(design, options, { withFlows: focus !== undefined });
   return renderSvg(diagram, catalog, report, {
+    journey: focus === undefined ? null : focusedJourney(diagram, report),
     theme,
     background,
     title: title === true ? design.name : title || "",

@@ -41,7 +41,6 @@ export interface ImageSubject {
   readonly diagram: Design;
   /** A line below the design's name. */
   readonly subtitle?: string;
-  /** If omitted, a journey's view highlights its journey. */
   readonly highlight?: JourneyHighlight | null;
   /** Replaces the diagram. */
   readonly sequence?: JourneySequence | null;
@@ -200,7 +199,7 @@ export function renderDiagramSvg(
     hasLegend,
     hasAllNumbers: showAllNumbers.isOn(),
     selection,
-    journey: shown && (shown.path ? { ...shown, name: journeyName(design, shown.journeyId), path: shown.path } : null),
+    journey: shown?.path ? { ...shown, name: journeyName(design, shown.journeyId), path: shown.path } : null,
     logos: shownLogos(),
     withSource: selection === null,
     isSketch: !shouldShowMetrics(state),

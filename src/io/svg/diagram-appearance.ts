@@ -23,11 +23,10 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
-import { nodeName, recordName } from "#src/core/design/names.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { findById } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { findLogo, type Logos } from "../logos/find-logo.ts";
 import type { DrawnCard } from "./draw-tile.ts";
@@ -36,11 +35,8 @@ import type { DrawnCard } from "./draw-tile.ts";
 export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
 
 export interface AppearanceOptions {
-  /** The journey to highlight, with numbered steps. By default, a journey's view highlights its journey. */
-  readonly journey?:
-    | { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps }
-    | null
-    | undefined;
+  /** The journey to highlight, with numbered steps. */
+  readonly journey?: { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps } | null;
   /** Hides metrics. Defaults to true if the design has no traffic. */
   readonly isSketch?: boolean;
   /** Shows the numbers of every card and connection. By default, an image is as quiet as the canvas. */
@@ -58,13 +54,6 @@ export interface DrawnEdge extends Pick<EdgeAppearance, "strokeStyle" | "state">
   readonly label: EdgeLabel | null;
 }
 
-function journeyOfView({ journeys, shown }: Design, report: AnalysisReport | null) {
-  const journey = journeys.get(shown?.view.journey ?? "");
-  const flow = findById(report?.journeys, journey?.id)?.flow;
-  if (!journey || !flow) return null;
-  return { name: recordName(journey), isWrite: journey.operation === "write", path: journeySteps(flow) };
-}
-
 /** Decides what each card and connection shows, regardless of where it's drawn. */
 export function diagramAppearance(
   design: Design,
@@ -75,9 +64,8 @@ export function diagramAppearance(
 ) {
   const { isSketch = !hasTraffic(design), hasBlankMetrics = false, logos, downNodeIds } = options;
   const index = indexReports(report);
+  const journey = isSketch ? null : (options.journey ?? null);
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
-  const { journey: highlighted = journeyOfView(design, fullReport) } = options;
-  const journey = isSketch ? null : highlighted;
   const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
   const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
     if (downNodeIds?.has(target) === true) return "down";

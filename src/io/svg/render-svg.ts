@@ -1,5 +1,5 @@
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
-import { cardScales, detailLevelAt, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { groupStep } from "#src/core/appearance/group-appearance.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { arrowMarks } from "#src/core/appearance/marks/arrow-marks.ts";
@@ -44,19 +44,15 @@ import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 import { drawOutsideCount, outsideCountBox, outsideLabel, viewTitle } from "./view-labels.ts";
 
-/** Draws a journey step's number on the top edge of its card, or beside a compact one, as `step-badge.module.css` does. */
-function drawStepBadge(
-  card: Position,
-  step: JourneyStep,
-  palette: DiagramPalette,
-  scale: number,
-  level: NodeDetailLevel,
-): string {
-  const [size, height] = [12.5 * scale, 20 * scale];
+const size = 12.5;
+const height = 20;
+
+/** Draws a journey step's number on the top edge of its card, as `step-badge.module.css` does. */
+function drawStepBadge(card: Position, step: JourneyStep, palette: DiagramPalette): string {
   const isParallel = step.hiddenMs !== null;
   const [fill, ink] = isParallel ? [palette.panel, palette.brand] : [palette.brand, palette.onBrand];
+  const [x, y] = [card.x + 6, card.y + 3 - height];
   const width = Math.max(height, textWidth(step.label, size, 600) + 5);
-  const [x, y] = hasMetricText(level) ? [card.x + 6, card.y + 3 - height] : [card.x + 8 - width, card.y - 14];
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${isParallel ? ` stroke="${ink}"` : ""}`),
     svgText(x + width / 2, baselineAt(y + height / 2, size), step.label, {
@@ -229,7 +225,7 @@ export function drawDiagram(
     const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
     return [
       anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
-      step === undefined ? "" : drawStepBadge(box, step, palette, textScale, level),
+      step === undefined ? "" : drawStepBadge(box, step, palette),
     ];
   });
 
