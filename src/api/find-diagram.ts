@@ -1,7 +1,7 @@
 import { journeySubject, neighborsSubject } from "#src/core/appearance/views/create-view.ts";
 import { diagramOf, isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { mainViewName, visiblePart } from "#src/core/design/views/view.ts";
+import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import { findByName, namedItems } from "./find-by-name.ts";
 
@@ -17,7 +17,7 @@ export function findFocusDiagram(design: Design, text: unknown): Design {
   const { id, key, name } = findByName("focus", text, all, "a component or journey");
   const subject = key.startsWith("journey:") ? journeySubject(design, id) : neighborsSubject(design, [id]);
   const diagram = diagramOf(design, { ...subject, id, name: `Focus: ${name}` });
-  if ([...visiblePart(diagram).nodes.values()].every(isGroup))
+  if ([...visibleSubset(diagram).nodes.values()].every(isGroup))
     throwInvalidValue("focus", "has no components", "a component, a journey, or a group with members");
   return diagram;
 }

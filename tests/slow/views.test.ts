@@ -15,7 +15,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -37,7 +37,7 @@ function editView(session: Session, random: Random) {
   const pick = pickWith(random);
   const { design, diagram } = session.store.getState();
   const view = diagram.shown?.view;
-  const { nodes, edges } = visiblePart(diagram);
+  const { nodes, edges } = visibleSubset(diagram);
   const [id, anyId] = [pick(nodes.keys()), pick(design.nodes.keys())];
   if (view === undefined || id === undefined || random.below(12) === 0) {
     const group = pick([...design.nodes.values()].filter(({ kind }) => isContainer(kind)));
@@ -73,7 +73,7 @@ function editAnything(session: Session, random: Random) {
   session.openView(pick([undefined, ...session.getDesign().views.values()]));
   const diagram = session.getDiagram();
   const { label, command } = randomCanvasEdit(diagram, random);
-  const ids = range(2).map(() => pick(visiblePart(diagram).nodes.keys()) ?? "");
+  const ids = range(2).map(() => pick(visibleSubset(diagram).nodes.keys()) ?? "");
   pick<() => unknown>([
     () => editView(session, random),
     () => editView(session, random),

@@ -19,11 +19,11 @@ import type {
 import { settingsByJourney } from "./edge-settings.ts";
 import { canonicalize } from "./file/canonical.ts";
 import { checkReferences } from "./file/check-references.ts";
-import { checkShape } from "./file/check-shape.ts";
+import { checkShape, checkValueLimits } from "./file/check-shape.ts";
 import { normalizeImages } from "./file/normalize-images.ts";
 import { parseJsonText } from "./file/parse-json-text.ts";
 import { printJson } from "./file/print-json.ts";
-import { checkValueLimits, readDesignFile } from "./file/read-design-file.ts";
+import { readDesignFile } from "./file/read-design-file.ts";
 import { toProblem, type ValidationError, ValidationErrorList } from "./file/validation-error.ts";
 import { WarningList } from "./file/warning-list.ts";
 import { isPlainRecord } from "./json-value.ts";
@@ -32,7 +32,7 @@ import { limits } from "./limits.ts";
 import { anchorIdOf, descendantsOf } from "./queries.ts";
 import { type Route, routeSchema } from "./route.ts";
 import { idSchema, listOf, nonNegative, recordOf } from "./schema-builders.ts";
-import { visiblePart } from "./views/view.ts";
+import { visibleSubset } from "./views/view.ts";
 
 /** A subset of a design on the clipboard. Its outermost items have absolute positions and no parent. */
 export interface Fragment {
@@ -159,7 +159,7 @@ export function expandSelection(design: Design, ids: Iterable<string>): Readonly
     if (design.annotations.has(id)) selected.add(id);
     if (!design.nodes.has(id)) continue;
     selected.add(id);
-    for (const descendant of descendantsOf(visiblePart(design), id)) selected.add(descendant);
+    for (const descendant of descendantsOf(visibleSubset(design), id)) selected.add(descendant);
   }
   for (const item of design.annotations.values()) {
     const anchorId = anchorIdOf(item);

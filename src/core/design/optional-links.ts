@@ -1,8 +1,8 @@
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { detachArrowEnds } from "./annotations.ts";
 import type { Annotation, Design, Table } from "./document.ts";
+import { pruneViews } from "./prune-views.ts";
 import { withoutBrokenCalls } from "./route.ts";
-import { pruneViews } from "./views/prune-views.ts";
 
 export type LinkedTable = "nodes" | "journeys" | "entities";
 

@@ -4,8 +4,8 @@ import { type Box, boxAround, expandBox, overlaps, rightOf, type Size, zeroPoint
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import { countOverlaps } from "./layout/count-overlaps.ts";
+import { approximateRoute, type Neighbor, type PlacementContext, placementCost } from "./layout/placement-cost.ts";
 import { nodeSize, rowGap } from "./node-sizes.ts";
-import { approximateRoute, type Neighbor, type PlacementContext, placementCost } from "./placement-cost.ts";
 
 /** An edge between two sibling nodes. */
 export interface LevelLink {

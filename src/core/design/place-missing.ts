@@ -4,14 +4,14 @@ import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { PlacementDraft } from "./layout/placement-draft.ts";
 import { needsLayout } from "./queries.ts";
-import { visiblePart } from "./views/view.ts";
+import { visibleSubset } from "./views/view.ts";
 
 /**
  * Places only the nodes that have no position, as a block below their positioned siblings. Their containers grow, and
  * push aside the nodes that they would cover.
  */
 export function placeMissing(diagram: Design, isContainer: IsContainer = () => false): Placement {
-  const design = visiblePart(diagram);
+  const design = visibleSubset(diagram);
   const draft = new PlacementDraft(isContainer);
   const { positions, sizes } = draft;
   if (!needsLayout(design)) return { positions, sizes };

@@ -16,11 +16,11 @@ import { boundingBoxOf } from "./geometry/scene.ts";
 import { originIn } from "./geometry/shown-size.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
+import { defaultViewport } from "./layout/placement-cost.ts";
 import { PlacementDraft } from "./layout/placement-draft.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
-import { defaultViewport } from "./placement-cost.ts";
 import { ancestorsOf } from "./queries.ts";
-import { visiblePart } from "./views/view.ts";
+import { visibleSubset } from "./views/view.ts";
 
 export interface PlacementArea {
   /** Center point for new nodes if the canvas is empty. Defaults to the origin. */
@@ -44,7 +44,7 @@ const maxIndividualPlacements = 12;
  * a container grows right or down and pushes them by the minimum distance.
  */
 export function placeNewNodes(design: Design, added: ReadonlySet<string>, options: PlaceNewOptions): Placement {
-  return placeAround(visiblePart(design), added, added, options);
+  return placeAround(visibleSubset(design), added, added, options);
 }
 
 /** Grows the containers around nodes that have moved, and pushes aside the nodes that they would cover. */

@@ -3,7 +3,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position, TableName } from "./document.ts";
 import { tableNames } from "./document.ts";
 import { offsetBetween, zeroPoint } from "./geometry/box.ts";
-import { visiblePart } from "./views/view.ts";
+import { visibleSubset } from "./views/view.ts";
 
 /** Returns a container's direct children in file order. Pass null for the top level. */
 export function childrenOf(design: Design, container: string | null): DesignNode[] {
@@ -76,7 +76,7 @@ export function absolutePosition(design: Design, id: string): Position | null {
 }
 
 export function needsLayout(design: Design): boolean {
-  return [...visiblePart(design).nodes.values()].some(({ position }) => position === undefined);
+  return [...visibleSubset(design).nodes.values()].some(({ position }) => position === undefined);
 }
 
 export function isLocked(design: Design, id: string): boolean {

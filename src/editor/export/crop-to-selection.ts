@@ -3,7 +3,7 @@ import type { Annotation, Design } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
 import { withFrameContents } from "#src/core/design/frame-contents.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { indexById } from "#src/core/util/collections.ts";
 
 /**
@@ -12,7 +12,7 @@ import { indexById } from "#src/core/util/collections.ts";
  */
 export function cropToSelection(design: Design, selectedIds: ReadonlySet<string>): Design | null {
   if (selectedIds.size === 0) return null;
-  const placed = sceneOf(visiblePart(design), kindDirectory.isContainer).design;
+  const placed = sceneOf(visibleSubset(design), kindDirectory.isContainer).design;
   const ids = new Set(withFrameContents(placed, selectedIds, kindDirectory.isContainer));
   const { nodes, edges, annotations } = copyFragment(placed, ids);
   // A copy takes a component's pinned notes along, but an image doesn't.

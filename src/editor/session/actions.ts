@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -135,7 +135,7 @@ export function sessionActions(session: Session): readonly Action[] {
       shortcuts: ["Ctrl+A"],
       disabledReason: ({ diagram }) => (canvasItemCount(diagram) === 0 ? "The design is empty." : null),
       run: () => {
-        const design = visiblePart(session.getDiagram());
+        const design = visibleSubset(session.getDiagram());
         session.select([...design.nodes.keys(), ...design.annotations.keys()], design.edges.keys());
       },
     },

@@ -4,7 +4,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type View, visiblePart } from "#src/core/design/views/view.ts";
+import { type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { sameMembers } from "#src/core/util/collections.ts";
 import { addListener } from "#src/core/util/listeners.ts";
@@ -178,8 +178,9 @@ export function createSession(options: SessionOptions): Session {
     const wanted = { nodes: new Set([...nodes].map(ownerId)), edges: new Set(edges) };
     const { design, diagram } = getState();
     const ids = [...wanted.nodes, ...wanted.edges];
-    if (!ids.some((id) => isOnCanvas(visiblePart(diagram), id)) && ids.some((id) => isOnCanvas(design, id))) openView();
-    const next = pruneSelection(visiblePart(getState().diagram), wanted);
+    if (!ids.some((id) => isOnCanvas(visibleSubset(diagram), id)) && ids.some((id) => isOnCanvas(design, id)))
+      openView();
+    const next = pruneSelection(visibleSubset(getState().diagram), wanted);
     const { selectedNodes, selectedEdges } = getState();
     setState({
       selectedNodes: sameMembers(selectedNodes, next.selectedNodes) ? selectedNodes : next.selectedNodes,

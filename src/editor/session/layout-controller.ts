@@ -7,7 +7,7 @@ import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/la
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { LayoutView } from "./ports.ts";
@@ -36,7 +36,7 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
 
   async function autoLayout(chosen = lastDirection): Promise<void> {
     const { diagram, selectedNodes } = getState();
-    const design = visiblePart(diagram);
+    const design = visibleSubset(diagram);
     if (!checkEditable() || design.nodes.size === 0) return;
     const direction = chosen ?? directionOf(headingsOf(design, itemBoxesOf(design, kinds.isContainer)));
     lastDirection = direction;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { applyPlannedDesign } from "#src/core/design/commands/design-commands.ts";
 import { withoutImages } from "#src/core/design/images.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { openSession } from "#tests/support/editor/session.ts";
@@ -21,7 +21,7 @@ test.each(["paste", "duplicate"])("%s copies only the members of a group that th
   if (action === "paste") session.paste(session.copySelection() ?? "");
   else session.duplicateSelection();
   expect(state().design.nodes.size).toBe(main.nodes.size + 2);
-  expect(visiblePart(state().diagram).nodes.size).toBe(4);
+  expect(visibleSubset(state().diagram).nodes.size).toBe(4);
   for (const [id, { position }] of main.nodes) expect(state().design.nodes.get(id)?.position).toEqual(position);
 });
 

@@ -18,7 +18,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { absolutePosition, edgesTo } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { testPng } from "#tests/support/design/sample-images.ts";
@@ -42,7 +42,7 @@ function open(subject = ledger) {
     view,
     run,
     main: state().design,
-    shown: () => [...visiblePart(state().diagram).nodes.keys()],
+    shown: () => [...visibleSubset(state().diagram).nodes.keys()],
     move: (id: string) => run("Move", moveNodes, { positions: new Map([[id, far]]) }),
     group: (...ids: string[]) => run("Group", groupItems, { ids, container: { id: "group", kind: "boundary" }, kinds }),
   };

@@ -1,7 +1,7 @@
 import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import { applyChange, diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import type { SessionState } from "./session.ts";
 import type { Selection } from "./undo-history.ts";
 
@@ -20,7 +20,11 @@ export function viewState(
     const { nodes, edges, annotations } = applyChange(previous, diffDesigns(previous, diagram));
     diagram = { ...diagram, nodes, edges, annotations };
   }
-  return { design, diagram, ...pruneSelection(visiblePart(diagram), selection) };
+  return { design, diagram, ...pruneSelection(visibleSubset(diagram), selection) };
+}
+
+export function isViewUnsaved({ design, diagram: { shown } }: SessionState): boolean {
+  return shown !== undefined && !design.views.has(shown.view.id);
 }
 
 /** Removes deleted items from a selection. Selected annotations are included in `selectedNodes`. */

@@ -3,8 +3,8 @@ import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
+import { layoutOf } from "#src/core/design/prune-views.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
-import { layoutOf } from "#src/core/design/views/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
 
 interface SearchableItem {

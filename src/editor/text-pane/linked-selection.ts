@@ -1,6 +1,6 @@
 import type { Extension } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -25,7 +25,7 @@ export function linkedSelection(session: Session): Extension {
   function followCursor({ state, transactions }: ViewUpdate): void {
     if (!transactions.some((transaction) => transaction.isUserEvent("select"))) return;
     const items = state.field(textViewField).items.filter(isAt(state.selection.main.head));
-    const visible = visiblePart(session.getDiagram());
+    const visible = visibleSubset(session.getDiagram());
     // Selecting a hidden item would leave the view, or expand its group, which is an edit.
     const ids = items
       .filter(({ table, id }) => visible[table].has(id))

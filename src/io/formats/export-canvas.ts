@@ -14,7 +14,7 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { type StyledItem, styleValueOf } from "#src/core/design/style/item-style.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -80,7 +80,7 @@ export function buildExportCanvas(input: ExportInput) {
 
   const routes = routeScene(scene, catalog);
   const steps = edgeStepNumbers(input.design, catalog);
-  const shownEdges = edges.filter(({ edge }) => visiblePart(design).edges.has(edge.id));
+  const shownEdges = edges.filter(({ edge }) => visibleSubset(design).edges.has(edge.id));
   const arrows = shownEdges.map(({ key, edge, source, target, strokeStyle }): ExportArrow => {
     const exportedStep = steps.has(edge.id) ? `(${steps.get(edge.id)})` : undefined;
     const details = appearance.drawnEdge({ ...edge, name: "" }, 1, true).label?.text ?? "";

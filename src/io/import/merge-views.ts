@@ -1,9 +1,9 @@
 import { shownNodeIds, withMembers } from "#src/core/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { pruneViews, withViewFields } from "#src/core/design/views/prune-views.ts";
+import { pruneViews, withViewFields } from "#src/core/design/prune-views.ts";
 import { lookUpAll, sameMembers } from "#src/core/util/collections.ts";
-import { type BuiltNode, type Layer } from "./build-nodes.ts";
+import type { BuiltNode, Layer } from "./build-nodes.ts";
 
 /**
  * Adds the source's views. One that the design already has gains its new components, and otherwise changes only if the

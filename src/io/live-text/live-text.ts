@@ -4,7 +4,7 @@ import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import { pruneViews } from "#src/core/design/views/prune-views.ts";
+import { pruneViews } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import { withMembers } from "#src/core/appearance/views/view-members.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
-import { withViewFields } from "#src/core/design/views/prune-views.ts";
+import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { withListedMembers } from "../text-syntax/plan-views.ts";

@@ -5,7 +5,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
@@ -41,7 +41,7 @@ export function buildPageDiagram(context: DiagramContext, height: number): Repor
 export function buildViewSections(context: DiagramContext): Blocks {
   return [...context.design.views.values()].flatMap((view): Blocks => {
     const design = diagramOf(context.design, view);
-    if (canvasItemCount(visiblePart(design)) === 0) return [];
+    if (canvasItemCount(visibleSubset(design)) === 0) return [];
     const name = `View: ${viewTitle(design)}`;
     const printer = new DiagramPrinter({ ...context, design }, context.report, {});
     const printed = printer.inline(textArea.height - 60) ?? printer.onPage();
@@ -94,7 +94,7 @@ function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiag
   return {
     name,
     flowchart: flowchart ?? "",
-    alt: `${design.name}, ${withoutShapes(visiblePart(design)).nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
+    alt: `${design.name}, ${withoutShapes(visibleSubset(design)).nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };
 }
 

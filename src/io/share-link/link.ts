@@ -4,7 +4,7 @@ import type { Annotation, Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { withViewFields } from "#src/core/design/views/prune-views.ts";
+import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
 import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";

@@ -3,7 +3,7 @@ import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, bottomOf, centerOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { mainViewName, visiblePart } from "#src/core/design/views/view.ts";
+import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";
@@ -14,7 +14,7 @@ const componentCount = ({ nodes }: Design): number => [...nodes.values()].filter
 
 /** Such as "Purchase, 7 of 29 components", so that readers don't take a view for the whole design. */
 export function viewTitle(diagram: Design): string {
-  const shown = formatCount(componentCount(visiblePart(diagram)));
+  const shown = formatCount(componentCount(visibleSubset(diagram)));
   return `${diagramName(diagram)}, ${shown} of ${formatQuantity(componentCount(diagram), "component")}`;
 }
 

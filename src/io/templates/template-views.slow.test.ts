@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 
@@ -15,7 +15,7 @@ test.each(["social-feed", "slow-backend", "microservices-platform", "notificatio
       expect(diagram.shown?.hidden.size, view.id).toBeGreaterThan(0);
       // Some views store no layout, so that their template fits in a chat message as a link.
       if (view.nodes) expect(withDiagramLayout(design, view, diagram)).toEqual(view);
-      expect(findLayoutErrors(visiblePart(diagram), report, 0.85).errors, view.id).toEqual([]);
+      expect(findLayoutErrors(visibleSubset(diagram), report, 0.85).errors, view.id).toEqual([]);
     }
   },
 );

@@ -1,5 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
-import { withViewFields } from "#src/core/design/views/prune-views.ts";
+import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";

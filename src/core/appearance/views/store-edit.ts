@@ -11,9 +11,9 @@ import type { Design, DesignEdge, DesignNode, Table } from "#src/core/design/doc
 import { distanceBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
+import { pruneView } from "#src/core/design/prune-views.ts";
 import { absolutePosition, connectedNodeIds } from "#src/core/design/queries.ts";
-import { pruneView } from "#src/core/design/views/prune-views.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { idsOf, indexById, minBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -44,7 +44,7 @@ export function storeEdit(before: Design, edited: Design): CommandResult {
 
 /** Returns the nodes that an edit added, moved to another group, or connected to from the view. */
 function drawnIds(before: Design, edited: Design): readonly string[] {
-  const { nodes } = visiblePart(edited);
+  const { nodes } = visibleSubset(edited);
   const moved = [...nodes.values()].filter(
     ({ id, parent }) => !before.nodes.has(id) || before.nodes.get(id)?.parent !== parent,
   );
@@ -74,7 +74,7 @@ function withMainLayout(main: Design, before: Design, edited: Design): Design {
 
 /** Links each new, unconnected node to its nearest card in the view, so that it's near that card in the main diagram. */
 function placementHints(before: Design, edited: Design): Table<DesignEdge> {
-  const cards = idsOf([...visiblePart(before).nodes.values()].filter((node) => !isGroup(node)));
+  const cards = idsOf([...visibleSubset(before).nodes.values()].filter((node) => !isGroup(node)));
   const at = (id: string) => absolutePosition(edited, id) ?? zeroPoint;
   const added = [...edited.nodes.keys()].filter(
     (id) => !before.nodes.has(id) && connectedNodeIds(edited, id).size === 0,

@@ -7,9 +7,9 @@ import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { placementBetween, withPlacements } from "#src/core/design/placements.ts";
+import { layoutOf, withViewFields } from "#src/core/design/prune-views.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
-import { layoutOf, withViewFields } from "#src/core/design/views/prune-views.ts";
-import { edgeLayoutKeys, nodeLayoutKeys, type View, visiblePart } from "#src/core/design/views/view.ts";
+import { edgeLayoutKeys, nodeLayoutKeys, type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { excluding, getOrCreate, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withLayout } from "../with-layout.ts";
@@ -39,7 +39,7 @@ export function diagramOf(main: Design, view: View | undefined, target?: Size): 
 
 /** Gives a model the geometry and annotations of `stored`, and positions the nodes that are new or have changed groups. */
 export function arrange(model: Design, stored: Design, target?: Size): Design {
-  const visible = visiblePart(model);
+  const visible = visibleSubset(model);
   const isRetained = (id: string): boolean => {
     const node = visible.nodes.get(id);
     return node ? isGroup(node) === isGroup(stored.nodes.get(id) ?? node) : stored.annotations.has(id);
@@ -58,7 +58,7 @@ export function arrange(model: Design, stored: Design, target?: Size): Design {
   });
   const edges = mapRecords(model.edges, (edge) => copyFields(edge, edgeLayoutKeys, layout.edges.get(edge.id)));
   const diagram = { ...model, nodes, edges, annotations: layout.annotations };
-  return withPlacements(diagram, placementBetween(diagram, withLayout(visiblePart(diagram), { target })));
+  return withPlacements(diagram, placementBetween(diagram, withLayout(visibleSubset(diagram), { target })));
 }
 
 export const isGroup = ({ kind }: DesignNode): boolean => kinds.isContainer(kind);
@@ -77,7 +77,7 @@ function withGroupAround(layout: Design, { id, kind, parent }: DesignNode, membe
 
 /** Returns the view with the positions and annotations that its diagram has. A card's size is stored only if it differs. */
 export function withDiagramLayout(main: Design, view: View, diagram: Design): View {
-  const { nodes, edges, annotations } = visiblePart(diagram);
+  const { nodes, edges, annotations } = visibleSubset(diagram);
   const sizeOf = (node: DesignNode): Size | undefined => {
     if (isGroup(node)) return node.size;
     return sameJson(node.size, main.nodes.get(node.id)?.size) ? undefined : (node.size ?? nodeSize);

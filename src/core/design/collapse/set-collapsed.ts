@@ -7,7 +7,7 @@ import { shownSize } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
-import { visiblePart } from "../views/view.ts";
+import { visibleSubset } from "../views/view.ts";
 import { minCardMembers } from "./find-siblings.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
 
@@ -31,7 +31,7 @@ export interface SetCollapsedArgs {
 export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
   const { ids, isCollapsed, isContainer, memory = new Map() } = args;
   const toggled = [...ids].flatMap((id) => {
-    const node = visiblePart(design).nodes.get(id);
+    const node = visibleSubset(design).nodes.get(id);
     return node !== undefined && isContainer(node.kind) && (node.collapsed === true) !== isCollapsed ? [node] : [];
   });
   if (toggled.length === 0) return design;
@@ -44,7 +44,7 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
   const sizeOf = (node: DesignNode): Size => shownSize(node, isContainer);
   const notesOn = (id: string) => [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
   const itemsIn = (level: string | undefined): readonly LevelItem[] => [
-    ...[...visiblePart(design).nodes.values()]
+    ...[...visibleSubset(design).nodes.values()]
       .filter(({ parent }) => parent === level)
       .map((node): LevelItem => {
         const [box, nextSize] = [{ x: 0, y: 0, ...node.position, ...sizeOf(node) }, sizeOf(nodes.get(node.id) ?? node)];

@@ -3,8 +3,7 @@ import { sameEntries } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Design, Problem, Table, TableName } from "../document.ts";
 import { checkId } from "../file/check-id.ts";
-import { checkShape } from "../file/check-shape.ts";
-import { checkValueLimits } from "../file/read-design-file.ts";
+import { checkShape, checkValueLimits } from "../file/check-shape.ts";
 import {
   type Path,
   quote,

@@ -6,9 +6,9 @@ import type { Command, Design, Requirements } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { type Prices, pricesField } from "../prices.ts";
+import { pruneViews } from "../prune-views.ts";
 import { requirementsSchema } from "../requirements.ts";
 import { label } from "../schema-builders.ts";
-import { pruneViews } from "../views/prune-views.ts";
 import { applyIfValid, checkRecord, omit } from "./command-result.ts";
 
 export const renameDesign: Command<{ readonly name: string }> = (design, { name }) => {

@@ -2,9 +2,17 @@ import * as v from "valibot";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import type { Problem } from "../document.ts";
 import { idRule } from "../ids.ts";
-import { isPlainRecord } from "../json-value.ts";
+import { isPlainRecord, scanValue } from "../json-value.ts";
+import { limits } from "../limits.ts";
 import { structureOf } from "../schema-walk.ts";
-import { describeValue, formatFieldName, type Path, quote, type ValidationErrorList } from "./validation-error.ts";
+import {
+  describeValue,
+  formatFieldName,
+  type Path,
+  quote,
+  type ValidationError,
+  type ValidationErrorList,
+} from "./validation-error.ts";
 
 /**
  * Validates a value against a schema and returns the parsed result. If it's invalid, adds the errors under `path` and
@@ -80,4 +88,28 @@ function addUnknownKeys(schema: unknown, value: unknown, path: Path, errors: Val
 export function expectedKey(key: string, known: readonly string[]): string {
   const suggestion = findClosestMatch(key, known);
   return suggestion === null ? `one of ${known.map((name) => `"${name}"`).join(", ")}` : `"${suggestion}"`;
+}
+
+/** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */
+export function checkValueLimits(value: unknown, maxValues: number = limits.values): ValidationError | null {
+  const scan = scanValue(value, maxValues);
+  if (scan === null) return null;
+  switch (scan.reason) {
+    case "deep": {
+      const message = `The JSON is nested more than ${limits.depth} levels deep.`;
+      return { code: "too-large", path: scan.path.slice(0, 8), message, expected: `at most ${limits.depth} levels` };
+    }
+    case "large": {
+      const message = `The document contains more than ${maxValues} values.`;
+      return { code: "too-large", path: [], message, expected: `at most ${maxValues} values` };
+    }
+    case "reserved-key":
+      return {
+        code: "unknown-key",
+        path: scan.path,
+        message: 'The key "__proto__" is not allowed.',
+        expected: "a different key",
+        atKey: true,
+      };
+  }
 }

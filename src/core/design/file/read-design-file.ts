@@ -6,16 +6,15 @@ import { metadataField } from "../design-metadata.ts";
 import { type DesignFile, designFileSchema } from "../design-schema.ts";
 import type { Design, ParseWarning, Problem, TableName } from "../document.ts";
 import { defaultDesignName } from "../empty-design.ts";
-import { scanValue } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { pricesField } from "../prices.ts";
+import { pruneViews } from "../prune-views.ts";
 import { forEachTable } from "../queries.ts";
 import { settleShapes } from "../style/shapes.ts";
 import { textField } from "../text/stored-text.ts";
-import { pruneViews } from "../views/prune-views.ts";
 import { checkReferences } from "./check-references.ts";
-import { checkShape } from "./check-shape.ts";
+import { checkShape, checkValueLimits } from "./check-shape.ts";
 import { normalizeDesign } from "./normalize-design.ts";
 import { parseJsonText, type TextLimits } from "./parse-json-text.ts";
 import { upgradeToCurrent } from "./upgrade-design.ts";
@@ -104,30 +103,6 @@ function findUnknownMembers({ views, nodes, journeys }: Design): readonly InputW
       ? []
       : { path: ["views", index], message: `Ignored unknown IDs in a view: ${unknown.join(", ")}.` };
   });
-}
-
-/** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */
-export function checkValueLimits(value: unknown, maxValues: number = limits.values): ValidationError | null {
-  const scan = scanValue(value, maxValues);
-  if (scan === null) return null;
-  switch (scan.reason) {
-    case "deep": {
-      const message = `The JSON is nested more than ${limits.depth} levels deep.`;
-      return { code: "too-large", path: scan.path.slice(0, 8), message, expected: `at most ${limits.depth} levels` };
-    }
-    case "large": {
-      const message = `The document contains more than ${maxValues} values.`;
-      return { code: "too-large", path: [], message, expected: `at most ${maxValues} values` };
-    }
-    case "reserved-key":
-      return {
-        code: "unknown-key",
-        path: scan.path,
-        message: 'The key "__proto__" is not allowed.',
-        expected: "a different key",
-        atKey: true,
-      };
-  }
 }
 
 function toDesign(file: DesignFile): Design {

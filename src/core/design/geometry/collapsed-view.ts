@@ -1,6 +1,6 @@
 import { appendTo, getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
-import { visiblePart } from "../views/view.ts";
+import { visibleSubset } from "../views/view.ts";
 
 /** Size of a collapsed group's card, in canvas units. It's as wide as a component's card. */
 export const collapsedSize = { width: 194, height: 124 } as const;
@@ -27,7 +27,7 @@ const views = new WeakMap<Design, CollapsedView>();
 
 /** Decides what every diagram shows. If nothing is hidden, the result's design is the same object. */
 export function collapsedViewOf(design: Design): CollapsedView {
-  return getOrCreate(views, design, () => buildView(visiblePart(design)));
+  return getOrCreate(views, design, () => buildView(visibleSubset(design)));
 }
 
 function buildView(design: Design): CollapsedView {

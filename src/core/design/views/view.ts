@@ -36,13 +36,13 @@ export interface ShownView {
 
 export const mainViewName = "Everything";
 
-const parts = new WeakMap<Design, Design>();
+const subsets = new WeakMap<Design, Design>();
 
 /** Removes what a view leaves out. The result is only for drawing. The main diagram is returned unchanged. */
-export function visiblePart(diagram: Design): Design {
+export function visibleSubset(diagram: Design): Design {
   const { shown, ...design } = diagram;
   if (shown === undefined) return diagram;
-  return getOrCreate(parts, diagram, () => {
+  return getOrCreate(subsets, diagram, () => {
     const nodes = new Map([...design.nodes].filter(([id]) => !shown.hidden.has(id)));
     const edges = new Map([...design.edges].filter(([, { source, target }]) => nodes.has(source) && nodes.has(target)));
     return { ...design, nodes, edges };

@@ -7,7 +7,7 @@ import { containerAppearance, hasInnerContainer } from "#src/core/appearance/mar
 import { canvasPalette } from "#src/core/appearance/palette.ts";
 import { fitTitleSize, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
@@ -35,7 +35,7 @@ export const ContainerNode = memo(function ContainerNode({
   const { session } = useCanvasTools();
   const { record } = data;
   const { id } = record;
-  const descendantCount = useSession((state) => descendantsOf(visiblePart(state.diagram), id).length);
+  const descendantCount = useSession((state) => descendantsOf(visibleSubset(state.diagram), id).length);
   const hasMetrics = useSession(shouldShowMetrics);
   const worstSeverity = useWorstSeverity(id);
   const screenSize = useCanvas((state) => state.size);
@@ -47,7 +47,7 @@ export const ContainerNode = memo(function ContainerNode({
   const isRenaming = useCanvas((state) => state.renaming === id);
   const isOuter = useSession(
     ({ diagram }) =>
-      record.highlight !== undefined && hasInnerContainer(visiblePart(diagram), id, kindDirectory.isContainer),
+      record.highlight !== undefined && hasInnerContainer(visibleSubset(diagram), id, kindDirectory.isContainer),
   );
   // A 1 px border fades away when zoomed out.
   const lineWidth = hasMetricText(level) ? 1 : 2;

@@ -1,5 +1,5 @@
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
@@ -17,7 +17,7 @@ export function groupActions(session: Session): readonly Action[] {
 /** Collapses the siblings of the selected components, or all siblings if nothing is selected. */
 function collapseSimilarAction(session: Session): Action {
   const setsIn = ({ diagram, selectedNodes }: SessionState) =>
-    findSiblings(visiblePart(diagram)).filter(
+    findSiblings(visibleSubset(diagram)).filter(
       (set) => selectedNodes.size === 0 || set.some(({ id }) => selectedNodes.has(id)),
     );
   return {
@@ -41,7 +41,7 @@ function toggleActions(session: Session): readonly Action[] {
   return [true, false].flatMap((isCollapsed): readonly Action[] => {
     const [verb, state] = isCollapsed ? ["Collapse", "expanded"] : ["Expand", "collapsed"];
     const toggleable = (ids?: Iterable<string>): readonly string[] => {
-      const { nodes } = visiblePart(displayedDesign(session));
+      const { nodes } = visibleSubset(displayedDesign(session));
       return [...(ids ?? nodes.keys())].filter((id) => {
         const node = nodes.get(id);
         return node !== undefined && (node.collapsed === true) !== isCollapsed && isContainerKind(node.kind);

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -32,7 +32,7 @@ export function GhostPreview() {
     () =>
       previewDesign === null || design === null
         ? null
-        : findAddedItems(visiblePart(design), visiblePart(previewDesign)),
+        : findAddedItems(visibleSubset(design), visibleSubset(previewDesign)),
     [design, previewDesign],
   );
   const visibleGhosts = useRef<readonly GhostItem[]>([]);
@@ -40,7 +40,7 @@ export function GhostPreview() {
     const before = visibleGhosts.current;
     visibleGhosts.current = added === null ? [] : listGhostItems(added);
     // If the previewed items were added before the viewport scrolled to them, scroll to them now.
-    const { nodes, annotations } = visiblePart(tools.session.getDiagram());
+    const { nodes, annotations } = visibleSubset(tools.session.getDiagram());
     if (before.length > 0 && before.every(({ id }) => nodes.has(id) || annotations.has(id)))
       revealGhosts(tools, before);
     if (visibleGhosts.current.length === 0) return;

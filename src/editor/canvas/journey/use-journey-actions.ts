@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
@@ -11,7 +12,6 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { getSelectedEdge } from "../canvas-context.ts";
-import { isViewUnsaved } from "../views/use-view-actions.ts";
 import { stepActions } from "./step-actions.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 

@@ -7,6 +7,7 @@ import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -20,10 +21,6 @@ type ChooseSubject = (from: typeof subjects, design: Design, selected: readonly 
 
 /** The ID of the view that closing an unsaved view returns to. */
 const originSlice = defineSlice(() => "");
-
-export function isViewUnsaved({ design, diagram: { shown } }: SessionState): boolean {
-  return shown !== undefined && !design.views.has(shown.view.id);
-}
 
 export function requireNodes({ design, selectedNodes }: SessionState): string | null {
   return lookUpAll(design.nodes, [...selectedNodes]).length === 0 ? "Select a component first." : null;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
-import { type View, visiblePart } from "#src/core/design/views/view.ts";
+import { type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
 import { sessionActions } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -15,7 +15,7 @@ const view: View = {
   annotations: [{ id: "tip", type: "text", text: "TLS", position: { x: 0, y: -200 } }],
 };
 const shop: Design = { ...parseDesign(JSON.stringify(groupedShop)), views: indexById([view]) };
-const shownIds = (session: Session) => [...visiblePart(session.getDiagram()).nodes.keys()];
+const shownIds = (session: Session) => [...visibleSubset(session.getDiagram()).nodes.keys()];
 
 function openEntry(session = openSession(shop).session): Session {
   session.openView(view);

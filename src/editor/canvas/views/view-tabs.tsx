@@ -4,8 +4,9 @@ import { groupSubject } from "#src/core/appearance/views/create-view.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, canvasItemCount } from "#src/core/design/queries.ts";
-import { mainViewName, type View, visiblePart } from "#src/core/design/views/view.ts";
+import { mainViewName, type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
+import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import {
   useActions,
@@ -33,7 +34,7 @@ import { commandFor } from "../insert/target-picker.tsx";
 import { useSelectedField } from "../use-selected-field.ts";
 import { openViewActions, type ViewPrompt } from "./open-view-actions.ts";
 import { OutsideCounts } from "./outside-counts.tsx";
-import { focusViewTab, isViewUnsaved, newViewEntries, requireNodes } from "./use-view-actions.ts";
+import { focusViewTab, newViewEntries, requireNodes } from "./use-view-actions.ts";
 import { addToView, openSubject, saveView } from "./view-commands.ts";
 import styles from "./views.module.css";
 
@@ -111,7 +112,7 @@ export function ViewTabs(): ReactNode {
         <HiddenStatus>{`Showing ${nameOf(open)}`}</HiddenStatus>
       </div>
       {open?.group && <Breadcrumb group={open.group} />}
-      {open && canvasItemCount(visiblePart(diagram)) === 0 && (
+      {open && canvasItemCount(visibleSubset(diagram)) === 0 && (
         <div className={styles["empty"]}>
           <EmptyState title="This view is empty" actions={<ActionLabel id="add-to-view" />}>
             A view shows a part of the design. Add existing components, or draw new ones.

@@ -1,7 +1,7 @@
 import { useMemo, useState } from "react";
 import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { pruneViews } from "#src/core/design/views/prune-views.ts";
+import { pruneViews } from "#src/core/design/prune-views.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";

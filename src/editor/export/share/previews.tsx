@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
@@ -34,7 +34,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
   const design = diagram.shown?.main ?? diagram;
   const report = useReport();
   const metricsVisibility = useSession((state) => state.metricsVisibility);
-  const { size } = (selection ?? visiblePart(diagram)).nodes;
+  const { size } = (selection ?? visibleSubset(diagram)).nodes;
   const canPreview = Boolean(sequence) || size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(() => {

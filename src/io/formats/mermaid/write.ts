@@ -3,7 +3,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
-import { visiblePart } from "#src/core/design/views/view.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
@@ -35,7 +35,7 @@ export function writeMermaid(
   report: AnalysisReport | null,
   { hasMetrics = false }: FlowchartOptions = {},
 ): string | null {
-  const visible = visiblePart(design);
+  const visible = visibleSubset(design);
   if (visible.edges.size > maxEdges) return null;
   const index = indexReports(report);
   const { labelNode, labelEdge } = createExportLabeler(design, catalog, report);

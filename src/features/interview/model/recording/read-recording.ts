@@ -3,9 +3,9 @@ import { applyChange, type Change, type TableChange } from "#src/core/design/cha
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
-import { checkShape } from "#src/core/design/file/check-shape.ts";
+import { checkShape, checkValueLimits } from "#src/core/design/file/check-shape.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
-import { checkValueLimits, readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { quote, toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { sumBy } from "#src/core/util/collections.ts";

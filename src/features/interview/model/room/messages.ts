@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { checkValueLimits } from "#src/core/design/file/read-design-file.ts";
+import { checkValueLimits } from "#src/core/design/file/check-shape.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
 import { idSchema, label, listOf } from "#src/core/design/schema-builders.ts";
 import { questionSchema } from "../questions/question-schema.ts";

@@ -1,9 +1,9 @@
 import { excluding, idsOf, indexById, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { mapRecords } from "../commands/command-result.ts";
-import { retainItems } from "../commands/reparent-item.ts";
-import type { Design } from "../document.ts";
-import type { View } from "./view.ts";
+import { mapRecords } from "./commands/command-result.ts";
+import { retainItems } from "./commands/reparent-item.ts";
+import type { Design } from "./document.ts";
+import type { View } from "./views/view.ts";
 
 /** Returns a view's stored layout as a design, for the functions that work on geometry. */
 export function layoutOf(design: Design, { nodes = [], edges = [], annotations = [] }: View): Design {

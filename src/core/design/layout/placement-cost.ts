@@ -1,8 +1,8 @@
-import type { Size } from "./geometry/box.ts";
-import { type Box, centerOf, midpointOf, overlaps } from "./geometry/box.ts";
-import { facingSides } from "./geometry/edge-ports.ts";
-import { boundingBoxOf } from "./geometry/scene.ts";
-import { countOverlaps, segmentBoxes } from "./layout/count-overlaps.ts";
+import type { Size } from "../geometry/box.ts";
+import { type Box, centerOf, midpointOf, overlaps } from "../geometry/box.ts";
+import { facingSides } from "../geometry/edge-ports.ts";
+import { boundingBoxOf } from "../geometry/scene.ts";
+import { countOverlaps, segmentBoxes } from "./count-overlaps.ts";
 
 /** An existing node that is connected to the node being placed. */
 export interface Neighbor {
