@@ -11,6 +11,7 @@ import {
   missedSlos,
   sloMetric,
 } from "#src/core/metrics/text/format-verdict.ts";
+import { roundUp } from "#src/core/remedies/raise-limits.ts";
 import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
@@ -106,7 +107,7 @@ function rateLimitAdvice(design: Design, node: NodeReport): Advice | null {
   // The risks of a vendor's quota name its units.
   if (node.resources?.[0]?.quotaType !== undefined) return null;
   if (rateLimit === null || rateLimit.ratePerSecond > (capacityPerSecond ?? 0) * (1 + 1e-9)) return null;
-  const needed = formatRateOf(demandPerSecond / utilizationTarget, "req", { digits: 2 });
+  const needed = formatRateOf(roundUp(demandPerSecond / utilizationTarget), "req", { digits: 2 });
   return {
     node: id,
     title: `Raise the rate limit of ${nodeName(design, id)} to ${needed}, or call it less`,

@@ -101,11 +101,12 @@ test("has an action for each type of missed SLO if a third party causes both", (
 
 test.each([
   [60, false],
+  [78, true],
   [84, true],
 ])("at %i req/s, asks first to raise a limit of 100 req/s: %s", (ratePerSecond, isNear) => {
   const nodes: Nodes = { api: ["service", { instances: 3 }], vendor: ["third-party-api", { rateLimitPerSecond: 100 }] };
   const [first] = topActions(stateOf(designOf(nodes, { ratePerSecond })));
-  // 84 req/s is 70% of 120 req/s.
+  // 84 req/s is 70% of 120 req/s. 78 req/s needs 111, which rounds up.
   expect(first?.title === "Raise the rate limit of vendor to 120\u00a0req/s, or call it less").toBe(isNear);
 });
 

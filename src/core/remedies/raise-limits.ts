@@ -23,7 +23,7 @@ const maxConnections = 5000;
 const approval = "Needs the vendor's approval, which can take weeks, so agree on the final size early.";
 
 /** Rounds up to a whole number with two significant digits. */
-function roundUp(value: number): number {
+export function roundUp(value: number): number {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1);
   return Math.ceil(value / unit - rounding) * unit;
 }

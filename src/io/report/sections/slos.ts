@@ -36,6 +36,9 @@ export function sloSection(context: ReportContext, withRanges: boolean): Blocks 
       withRanges && hasRanges
         ? "Likely ranges are the 10th to 90th percentile. They cover the cases without an overload."
         : "",
+      ranked.some(({ journey }) => journey.saturated)
+        ? "Availability counts every request that reaches an overloaded component as failed, because its queue keeps growing."
+        : "",
       ranked.some(differsFromTile)
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
         : "",
