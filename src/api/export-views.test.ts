@@ -48,6 +48,17 @@ test("a collapsed group counts the traffic from outside the view", () => {
   expect(drawDesign({ ...model, views: indexById([view]) }, { view: "v" }, false)).toMatch(/100\sreq\/s in/);
 });
 
+test("a view names a hidden bottleneck, and a group's card counts its hidden members and held-back demand", () => {
+  const overloaded = sketchFrom(
+    "Shoppers (client) 90000/s -> Front (service) x1 -> Cart (service)\nBackend { Cart -> Store }",
+  );
+  const view: View = { id: "v", members: ["cart"], nodes: [{ id: "backend", collapsed: true }] };
+  const svg = drawDesign({ ...overloaded, views: indexById([view]) }, { view: "v" }, false);
+  expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/hidden\s+bottleneck:\s+Front/);
+  expect(svg).toMatch(/1 of 2\scomponents/);
+  expect(svg).toMatch(/90(?:,000|k)\sreq\/s in/);
+});
+
 test("finds a view by name or ID in any letter case, and lists the choices otherwise", () => {
   expect(draw("ORDER EVENTS")).toBe(draw("V1"));
   expect(draw("everything")).toBe(drawDesign(model, { allNumbers: true }, false));

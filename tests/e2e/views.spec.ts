@@ -109,7 +109,7 @@ test("nested groups open as views, which can be saved, renamed, moved, and delet
   for (const name of ["Orders", "Data"]) {
     await expect(componentNode(page, name)).toHaveAccessibleName(/collapsed group/);
     await componentNode(page, name).click();
-    await page.getByRole("button", { name: "Open as view" }).click();
+    await page.getByRole("toolbar").getByRole("button", { name: "Open as view" }).click();
     await expect(openTab(page)).toHaveText(name);
   }
   const crumbs = page.getByRole("navigation", { name: "Breadcrumb" }).getByRole("button");
@@ -140,6 +140,23 @@ test("nested groups open as views, which can be saved, renamed, moved, and delet
   await expect(tabs(page)).toHaveText(["Everything", "Orders"]);
   await page.keyboard.press("Control+z");
   await expect(openTab(page)).toHaveText("Mail 2");
+});
+
+test("a what-if view shows its answer whenever its tab is open", { tag: "@prove" }, async ({ page }) => {
+  await openHome(page);
+  const scenarios = [{ id: "outage", name: "Cart outage", effects: [{ type: "down", target: "cart" }] }];
+  await dropFile(page, "shop.plimsoll.json", JSON.stringify({ ...groupedShop, scenarios }));
+  const cart = componentNode(page, "Cart");
+  await expect(cart).toBeVisible();
+  await runCommand(page, "New view: Cart outage");
+  await expect(openTab(page)).toHaveText("Callers of Cart");
+  await expect(cart).toContainText("Down");
+  await tabs(page).first().click();
+  await expect(cart).not.toContainText("Down");
+  await tabs(page).last().click();
+  await expect(cart).toContainText("Down");
+  await page.reload();
+  await expect(cart).toContainText("Down");
 });
 
 test("similar components collapse into one card as one undo step", async ({ page }) => {

@@ -8,9 +8,10 @@ import { diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { setCollapsed } from "#src/core/design/collapse/set-collapsed.ts";
 import { adjustLine } from "#src/core/design/commands/adjust-line.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
-import { groupItems } from "#src/core/design/commands/group-commands.ts";
+import { dropItems, groupItems } from "#src/core/design/commands/group-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nextId } from "#src/core/design/ids.ts";
@@ -54,7 +55,8 @@ function editView(session: Session, random: Random) {
   const base = { id: nextId(diagram, "note"), position };
   const toggle = { ids: nodes.keys(), isCollapsed: random.below(2) === 0, isContainer };
   pick<() => unknown>([
-    () => session.run("Move", moveNodes, { positions: new Map([[id, position]]) }),
+    () => session.run("Drag", dropItems, { positions: new Map([[id, position]]), ids: [id], kinds }),
+    () => session.run("Resize", resizeAndAdopt, { id, size: { width: 200 + position.x, height: 100 }, kinds }),
     () => session.run("Note", addAnnotation, { annotation: { ...base, type: "note", pinnedTo: id }, kinds }),
     () =>
       session.run("Arrow", addAnnotation, {

@@ -3,9 +3,11 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
-import { addTo, ascending, maxBy, sumBy } from "#src/core/util/collections.ts";
+import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
+import { addTo, ascending, lookUpAll, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
@@ -42,16 +44,19 @@ type RateOf = (edgeId: string) => number | undefined;
 const maxContents = 5;
 
 export function groupAppearance(
+  design: Design,
   group: DesignNode,
   { members }: CollapsedView,
   catalog: Catalog,
   throughput: CardMetric | null,
   stateOf: (node: DesignNode, kind: ComponentKind) => MemberState,
 ): GroupAppearance {
-  const components = (members.get(group.id) ?? []).flatMap((node) => {
-    const kind = catalog.get(node.kind);
-    return kind === undefined || kind.isContainer || isShape(node) ? [] : [{ kind, ...stateOf(node, kind) }];
-  });
+  const componentsIn = (nodes: readonly DesignNode[] = []) =>
+    nodes.flatMap((node) => {
+      const kind = catalog.get(node.kind);
+      return kind === undefined || kind.isContainer || isShape(node) ? [] : [{ node, kind }];
+    });
+  const components = componentsIn(members.get(group.id)).map(({ node, kind }) => ({ kind, ...stateOf(node, kind) }));
   const total = components.length;
   const downCount = components.filter(({ card }) => card.state === "down").length;
   const worst = maxBy(
@@ -66,8 +71,9 @@ export function groupAppearance(
     label: "down",
     state: "over",
   };
-  const caption =
-    !members.get(group.id)?.some(isShape) && total === 0 ? "Empty group" : formatUnits(total, "component");
+  const inDesign = design.shown ? componentsIn(lookUpAll(design.nodes, descendantsOf(design, group.id))).length : total;
+  const extent = `${inDesign > total ? `${formatCount(total)} of ` : ""}${formatUnits(inDesign, "component")}`;
+  const caption = !members.get(group.id)?.some(isShape) && inDesign === 0 ? "Empty group" : extent;
   const kinds = countBy(components, ({ kind }) => kind);
   const categories = Object.keys(tileShapes);
   return {
@@ -122,7 +128,15 @@ export function enteringRate(
   catalog: Catalog,
   id: string,
   rateOf: RateOf,
+  metrics?: ReadonlyMap<string, Pick<NodeCanvasMetrics, "arrivalsPerSecond" | "demandPerSecond">>,
 ): CardMetric | null {
+  // Like the members' cards, this includes the demand that an upstream bottleneck holds back.
+  const demandOf: RateOf = (edgeId) => {
+    const [rate, target] = [rateOf(edgeId), metrics?.get(design.edges.get(edgeId)?.target ?? "")];
+    return rate && target?.arrivalsPerSecond
+      ? rate * Math.max(1, target.demandPerSecond / target.arrivalsPerSecond)
+      : rate;
+  };
   const hidden = design.shown?.hidden;
   const outside = [...design.edges.values()].filter(({ source, target }) => hidden?.has(source) || hidden?.has(target));
   for (const [end, direction] of [
@@ -131,7 +145,7 @@ export function enteringRate(
   ] as const) {
     const edges = [...merged].flatMap(([drawn, all]) => (visible.edges.get(drawn)?.[end] === id ? all : []));
     edges.push(...outside.filter((edge) => shownAs.get(edge[end]) === id));
-    const rate = totalRate(edges, rateOf);
+    const rate = totalRate(edges, end === "target" ? demandOf : rateOf);
     if (rate === null) continue;
     const { value, label } = throughputMetric(rate, rateNounOf(design, catalog, edges));
     return { value, label: `${label} ${direction}` };

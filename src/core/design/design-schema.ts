@@ -295,6 +295,7 @@ export const viewSchema = recordOf({
   members: nodeIds,
   journey: v.exactOptional(idSchema),
   group: v.exactOptional(idSchema),
+  scenario: v.exactOptional(idSchema),
   excluded: nodeIds,
   nodes: v.exactOptional(listOf(nodeLayout, limits.nodes)),
   edges: v.exactOptional(listOf(edgeLayout, limits.edges)),

@@ -45,6 +45,7 @@ export function pruneView(design: Design, view: View): View {
   return withViewFields(view, {
     journey,
     group,
+    scenario: design.scenarios.get(view.scenario ?? "")?.id,
     members: unique(isOrphaned ? [...members, ...excluding(idsOf(nodes), parents)] : members).filter(exists),
     excluded: view.excluded?.filter(exists),
     nodes: Array.from(remaining.nodes.values(), ({ kind: _, ...node }) => node),

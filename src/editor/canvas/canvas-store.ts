@@ -255,8 +255,9 @@ export function createCanvasStore(session: Session): CanvasStore {
     const canEnterCard = only === undefined || (!isCopying && stored.get(only)?.type === "component");
     const card = canEnterCard ? collapsedGroupAt(groups, boxes, center) : null;
     const edge = canInsert && card === null ? findEdgeAt(routes, center) : null;
+    const keepsGroup = design.shown && design.nodes.has(only ?? "") && !isCopying;
     return {
-      dropTarget: card ?? containerAt(design, boxes, isContainerKind, center, dragged),
+      dropTarget: keepsGroup ? null : (card ?? containerAt(design, boxes, isContainerKind, center, dragged)),
       // A line that stands for several connections doesn't say which one to split.
       insertInto: (groups.merged.get(edge ?? "")?.length ?? 1) > 1 ? null : edge,
     };

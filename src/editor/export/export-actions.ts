@@ -146,6 +146,13 @@ export function exportActions(session: Session): readonly Action[] {
       run: () => void run((exporters) => exporters.printDiagram(session)),
     },
     {
+      id: "export-views-pdf",
+      name: "Export all views as PDF",
+      group: "design",
+      disabledReason: ({ design }) => (design.views.size > 0 ? null : "Create a view first."),
+      run: () => void run((exporters) => exporters.printAllViews(session)),
+    },
+    {
       id: "export-page",
       name: "Export report as HTML",
       group: "design",

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { mainViewName } from "#src/core/design/views/view.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -12,6 +13,7 @@ import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared
 import { type ImagePreferences, preferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
+import { allDiagrams } from "#src/io/all-diagrams.ts";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { toFencedBlock, writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
@@ -61,6 +63,14 @@ function selectedSubject(session: Session): ImageSubject {
 export async function printDiagram(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {
   await printImages(subjects.map((subject) => renderSession(session, subject)));
   return "";
+}
+
+export function printAllViews(session: Session): Promise<ExportMessage> {
+  const subjects = allDiagrams(session.getDesign()).map((diagram) => ({
+    diagram,
+    subtitle: diagram.shown ? "" : mainViewName,
+  }));
+  return printDiagram(session, subjects);
 }
 
 export async function downloadSvg(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {

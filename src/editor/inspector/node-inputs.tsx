@@ -163,6 +163,7 @@ function Contents({ design, node }: Pick<NodeInputsProps, "design" | "node">): J
   const displayed = useUi(unsavedGroupsSlice)?.(diagram) ?? diagram;
   const isCollapsed = displayed.nodes.get(node.id)?.collapsed === true;
   const toggle = useAction(isCollapsed ? "expand-group" : "collapse-group")?.action;
+  const drillDown = useAction("focus-selection")?.action;
   const toggleButton = toggle && (
     <button type="button" className={styles["link"]} aria-keyshortcuts="Shift+E" onClick={toggle.run}>
       {isCollapsed ? <Maximize2 size={12} /> : <Minimize2 size={12} />}
@@ -176,6 +177,11 @@ function Contents({ design, node }: Pick<NodeInputsProps, "design" | "node">): J
         <p className={styles["quiet"]}>This group is empty. Components that you drag into it move and fail with it.</p>
       ) : null}
       {nestedCount > 0 ? <p className={styles["quiet"]}>Plus {nestedCount} more in nested groups.</p> : null}
+      {children.length > 0 && (
+        <button type="button" className={styles["link"]} onClick={drillDown?.run}>
+          Open as view
+        </button>
+      )}
     </InspectorSection>
   );
 }

@@ -12,7 +12,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
-import { viewState } from "./view-state.ts";
+import { describeSharedEdit, viewState } from "./view-state.ts";
 
 export interface EditControllerOptions {
   readonly store: StoreApi<SessionState>;
@@ -152,14 +152,8 @@ export function createEditController(options: EditControllerOptions): EditContro
     const changedGuesses = describeChangedGuesses(origin, edited, inferred);
     if (fieldEdit === null) reportGuesses(changedGuesses);
     else if (changedGuesses.length > 0 || origin !== before) fieldEdit.changedGuesses = changedGuesses;
-    const isDeletion = design.nodes.size + design.edges.size < before.nodes.size + before.edges.size;
-    // In a view, users could think that Cut, the eraser, or Ungroup changes only that view.
-    if (diagram.shown && isDeletion && !isInferred)
-      notify(
-        "info",
-        ["Deleted from the design and all its views.", ...changedGuesses.slice(0, 1)].join(" "),
-        undoAction,
-      );
+    const warning = diagram.shown && !isInferred && describeSharedEdit(before, design);
+    if (warning) notify("info", [warning, ...changedGuesses.slice(0, 1)].join(" "), undoAction);
     return null;
   }
 

@@ -81,6 +81,8 @@ export type Tool =
 export interface NoticeAction {
   readonly label: string;
   readonly run: () => void;
+  /** Dismisses the toast at the next edit or undo. */
+  readonly isForLastStep?: boolean;
 }
 
 /** Where to insert new items: the center in canvas units, and the parent group, or null for the top level. */

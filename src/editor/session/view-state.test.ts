@@ -9,7 +9,7 @@ import {
 } from "#src/core/appearance/views/create-view.ts";
 import { outsideEndsOf, withMembers, withoutMembers } from "#src/core/appearance/views/view-members.ts";
 import { addAnnotation, addImage } from "#src/core/design/commands/annotation-commands.ts";
-import { groupItems } from "#src/core/design/commands/group-commands.ts";
+import { dropItems, groupItems } from "#src/core/design/commands/group-commands.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
@@ -124,6 +124,16 @@ test("grouping and ungrouping in one diagram moves no card in another", () => {
   run("Ungroup", removeItems, { ids: ["group"], children: "lift" });
   session.openView(view);
   expect(absolutePosition(state().diagram, "ledger-postgres")).toEqual(inView);
+});
+
+test("grouping in a view warns, and dragging a member away grows its group", () => {
+  const { state, run, group } = open();
+  group("ledger-postgres");
+  expect(state().notice?.text).toMatch(/^Groups are shared/);
+  const { nodes } = state().design;
+  run("Drag", dropItems, { positions: new Map([["ledger-postgres", far]]), ids: ["ledger-postgres"], kinds });
+  expect(state().design.nodes).toBe(nodes);
+  expect(state().diagram.nodes.get("group")?.size?.width).toBeGreaterThan(900);
 });
 
 test("a group's view has its neighbors, and no view deletes hidden members of a group", () => {

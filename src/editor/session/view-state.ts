@@ -27,6 +27,14 @@ export function isViewUnsaved({ design, diagram: { shown } }: SessionState): boo
   return shown !== undefined && !design.views.has(shown.view.id);
 }
 
+/** Returns a message for an edit that users could expect to change only the open view, such as Cut or Group. */
+export function describeSharedEdit(before: Design, { nodes, edges }: Design): string | null {
+  if (nodes.size + edges.size < before.nodes.size + before.edges.size)
+    return "Deleted from the design and all its views.";
+  const isRegrouped = [...before.nodes.values()].some(({ id, parent }) => nodes.get(id)?.parent !== parent);
+  return isRegrouped ? "Groups are shared, so this also changed Everything. To group only here, use a frame." : null;
+}
+
 /** Removes deleted items from a selection. Selected annotations are included in `selectedNodes`. */
 export function pruneSelection(design: Design, nextSelection: Selection): Selected {
   const hasNode = (id: string) => design.nodes.has(id) || design.annotations.has(id);

@@ -18,7 +18,10 @@ export function useNotices(): void {
       message: text,
       tone: tone === "problem" ? "over" : "neutral",
       ...(action && { actionLabel: action.label, onAction: action.run }),
-      ...(action?.run === session.undo && { signal: untilNextStep(session), durationMs: 10_000 }),
+      ...((action?.run === session.undo || action?.isForLastStep) && {
+        signal: untilNextStep(session),
+        durationMs: 10_000,
+      }),
     });
   }, [notice, session, showToast]);
 }

@@ -42,7 +42,7 @@ export function buildViewSections(context: DiagramContext): Blocks {
   return [...context.design.views.values()].flatMap((view): Blocks => {
     const design = diagramOf(context.design, view);
     if (canvasItemCount(visibleSubset(design)) === 0) return [];
-    const name = `View: ${viewTitle(design)}`;
+    const name = `View: ${viewTitle(design, context.report)}`;
     const printer = new DiagramPrinter({ ...context, design }, context.report, {});
     const printed = printer.inline(textArea.height - 60) ?? printer.onPage();
     const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };

@@ -331,6 +331,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "IDs of the components to show. A group stands for everything in it. Unknown IDs are ignored with a warning.",
   "views.journey": "ID of a journey. The view also shows the components on its route.",
   "views.group": "ID of a group. The view also shows its contents and their neighbors.",
+  "views.scenario": "ID of the saved what-if question that the editor opens with the view.",
   "views.excluded": "IDs of the components to hide, even if a group or the journey has them.",
   "views.nodes":
     "The view's own layout: each node's id, parent, position, size, and collapsed. A component gets an automatic position if it has no entry, or if the entry has another parent.",

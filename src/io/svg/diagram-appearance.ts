@@ -97,10 +97,17 @@ export function diagramAppearance(
     return downNodeIds?.has(id) === true ? downAppearance(card) : card;
   };
   const groupOf = (group: DesignNode) =>
-    groupAppearance(group, groups, catalog, enteringRate(design, groups, catalog, group.id, rateOf), (node, kind) => ({
-      card: cardOf(node, kind),
-      utilization: index.nodes.get(node.id)?.demandUtilization ?? 0,
-    }));
+    groupAppearance(
+      design,
+      group,
+      groups,
+      catalog,
+      enteringRate(design, groups, catalog, group.id, rateOf, index.nodes),
+      (node, kind) => ({
+        card: cardOf(node, kind),
+        utilization: index.nodes.get(node.id)?.demandUtilization ?? 0,
+      }),
+    );
   return {
     index,
     isSketch,

@@ -105,7 +105,10 @@ export function renderSvg(
   const drawn = drawDiagram(design, catalog, report, options);
   const { backdrop } = drawn;
   const legend = drawn.legend.filter(({ label }) => options.hasLegend || label === outsideLabel);
-  const title = joinNonEmpty([options.title, design.shown && !options.selection && viewTitle(design)], "\n");
+  const title = joinNonEmpty(
+    [options.title, design.shown && !options.selection && viewTitle(design, options.isSketch ? null : report)],
+    "\n",
+  );
   // Lines and labels can extend into the margin. A negative size still gives the right sides.
   const content = boundingBoxOf([drawn.bounds, expandBox(drawn.extent, -margin + 4)]);
   const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, title, legend, backdrop);

@@ -2,20 +2,32 @@ import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, bottomOf, centerOf, rightOf } from "#src/core/design/geometry/box.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import type { DiagramMetrics } from "./diagram-appearance.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
 export const diagramName = ({ shown }: Design): string => (shown ? recordName(shown.view) : mainViewName);
 
 const componentCount = ({ nodes }: Design): number => [...nodes.values()].filter((node) => !isGroup(node)).length;
 
-/** Such as "Purchase, 7 of 29 components", so that readers don't take a view for the whole design. */
-export function viewTitle(diagram: Design): string {
+/** Such as "7 of 29 components", so that readers don't take a view for the whole design. Also names a hidden bottleneck. */
+export function viewExtent(diagram: Design, report: DiagramMetrics | null): string {
   const shown = formatCount(componentCount(visibleSubset(diagram)));
-  return `${diagramName(diagram)}, ${shown} of ${formatQuantity(componentCount(diagram), "component")}`;
+  const worst = report && "risks" in report && findById(report.nodes, bottleneckOf(report));
+  // A lightly loaded bottleneck isn't marked in the main diagram either.
+  const isMissed = worst && diagram.shown?.hidden.has(worst.id) && loadStateOf(worst) !== "ok";
+  const note = isMissed ? ` (hidden bottleneck: ${nodeName(diagram, worst.id)})` : "";
+  return `${shown} of ${formatQuantity(componentCount(diagram), "component")}${note}`;
+}
+
+export function viewTitle(diagram: Design, report: DiagramMetrics | null): string {
+  return `${diagramName(diagram)}, ${viewExtent(diagram, report)}`;
 }
 
 export const outsideLabel = "Connections that lead outside this view";

@@ -8,7 +8,6 @@ import type { View } from "#src/core/design/views/view.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { diagramOf, withDiagramLayout } from "./view-diagram.ts";
 import { shownNodeIds, withNeighbors } from "./view-members.ts";
 
@@ -66,8 +65,13 @@ export function questionSubject(design: Design, scenario: Scenario): ViewSubject
     );
     return design.nodes.has(id) ? [...callers, ...withNeighbors(design, [id])] : all;
   });
+  // Slides and exports show normal operation, so the name must not claim a failure.
+  const targets = changes.flatMap(
+    ({ target = "" }) => design.edges.get(target)?.target ?? design.nodes.get(target)?.id ?? [],
+  );
   return {
-    name: `Scope: ${savedQuestionTitle(design, scenario)}`,
+    name: targets.length > 0 ? `Callers of ${selectionSubject(design, unique(targets)).name}` : "Affected components",
     members: members.length > 0 ? unique(members) : all,
+    scenario: scenario.id,
   };
 }

@@ -15,6 +15,7 @@ import type { Design, DesignNode, RecordOf, Table, TableName } from "../document
 import { type Path, quote, type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
 import { isOnCanvas } from "../ids.ts";
 import { limits } from "../limits.ts";
+import { pruneViews } from "../prune-views.ts";
 import { canvasTables } from "../queries.ts";
 import type { CommandResult } from "./command-result.ts";
 import { applyIfValid, checkRecord, put, recordPath, rejectUnknownId, withField, without } from "./command-result.ts";
@@ -98,7 +99,7 @@ export function setRecord<Name extends EditableTable>(
 
 export function removeRecord(design: Design, table: TableName, id: string): CommandResult {
   if (!design[table].has(id)) return rejectUnknownId(table, id);
-  return succeed({ ...design, [table]: without(tableOf(design, table), new Set([id])) });
+  return succeed(pruneViews({ ...design, [table]: without(tableOf(design, table), new Set([id])) }));
 }
 
 /** Sets one field of a node, or removes it if the value is undefined. The other fields keep their identity. */

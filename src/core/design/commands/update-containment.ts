@@ -34,7 +34,7 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
   const otherNodes =
     selectedContainers.length === 0 ? [] : [...design.nodes.keys()].filter((id) => !selectedIds.has(id));
   let next = design;
-  const reparented = new Set<string>();
+  const displaced = new Set<string>();
   for (const id of [...selected, ...otherNodes]) {
     const node = next.nodes.get(id);
     const box = boxes.get(id);
@@ -45,8 +45,10 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (!selectedIds.has(id) && !selectedIds.has(parentId ?? "") && !selectedIds.has(node.parent ?? "")) continue;
     // A card that's dropped on a component must not swallow it.
     if (!selectedIds.has(id) && next.nodes.get(parentId ?? "")?.collapsed === true) continue;
-    next = withRecord(next, "nodes", reparentItem(next, node, parentId));
-    reparented.add(id);
+    // Groups can affect metrics, so rearranging a view never changes them. The node's group grows instead.
+    const isRearranging = [id, parentId ?? id].every((other) => design.shown?.main.nodes.has(other));
+    if (!isRearranging) next = withRecord(next, "nodes", reparentItem(next, node, parentId));
+    displaced.add(id);
   }
   const annotations = new Map(next.annotations);
   for (const id of ids) {
@@ -58,7 +60,7 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (!isUnpinned || parentId !== (annotation.parent ?? null))
       annotations.set(id, reparentItem(next, annotation, parentId));
   }
-  return succeed(growAncestors({ ...next, annotations }, [...reparented, ...selected], kinds));
+  return succeed(growAncestors({ ...next, annotations }, [...displaced, ...selected], kinds));
 };
 
 /** Adds a node. A container adopts the nodes and annotations that it covers. */

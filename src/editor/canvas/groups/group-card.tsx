@@ -180,8 +180,10 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
       lastInputs = inputs;
       const rateOf = (id: string) =>
         live?.edgeRates.get(id) ?? edgeReport(hasMetrics ? headline : null, id)?.callsPerSecond;
-      const throughput = isAffected ? null : enteringRate(diagram, groups, catalog, group.id, rateOf);
-      const next = groupAppearance(group, groups, catalog, throughput, (node, kind) => {
+      const throughput = isAffected
+        ? null
+        : enteringRate(diagram, groups, catalog, group.id, rateOf, live ? undefined : nodeMetrics);
+      const next = groupAppearance(diagram, group, groups, catalog, throughput, (node, kind) => {
         const { id } = node;
         const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];
         const selectCard = getOrCreate(cardSelectors, id, () =>

@@ -1,18 +1,20 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useDiagram, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { onNextFrame } from "#src/editor/widgets/schedule.ts";
+import { viewExtent } from "#src/io/svg/view-labels.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { fitToItems } from "../reveal-items.ts";
 import { fitDiagram } from "../use-auto-fit.ts";
+import { OutsideCounts } from "../views/outside-counts.tsx";
 import styles from "./present.module.css";
 import { SlideList } from "./slide-list.tsx";
 import { type Slide, slidesOf } from "./slides.ts";
@@ -26,7 +28,8 @@ export function PresentLayer() {
   const design = useDesign();
   const report = useReport();
   const boxes = useCanvas((state) => state.boxes);
-  const openViewId = useSession(({ diagram }) => diagram.shown?.view.id);
+  const diagram = useDiagram();
+  const openViewId = diagram.shown?.view.id;
   const slides = useMemo(() => slidesOf(design, boxes, openViewId), [design, boxes, openViewId]);
   const slide = slides[Math.min(slideIndex, slides.length - 1)];
   const showSlide = useCallback(
@@ -50,13 +53,17 @@ export function PresentLayer() {
   });
   useLaserTool();
   if (slide === undefined) return null;
-  const summary = formatJourneySummary(report, slide.journey);
+  const summary = joinNonEmpty(
+    [formatJourneySummary(report, slide.journey ?? slide.view?.journey), diagram.shown && viewExtent(diagram, report)],
+    " · ",
+  );
   return (
     <>
       <section className={styles["title"]} aria-label="Slide" aria-live="polite">
         <h2>{slide.name}</h2>
-        {summary === null ? null : <p>{summary}</p>}
+        {summary && <p>{summary}</p>}
       </section>
+      {diagram.shown && <OutsideCounts />}
       {isListed ? <SlideList slides={slides} currentIndex={slideIndex} onShow={showSlide} /> : null}
       <div className={styles["dots"]} role="toolbar" aria-label="Slides">
         <IconButton

@@ -69,7 +69,7 @@ test("slidesOf follows the main diagram with each view, or with the view's frame
     ["Hot data", "data"],
     ["Data 2", "data"],
   ]);
-  expect(slides[1]?.journey).toBe(journey);
+  expect(slides[1]?.view?.journey).toBe(journey);
   expect(slides[1]?.fitIds).not.toContain("writer");
   expect(slides.slice(2).map(({ shown }) => shown?.has("cache"))).toEqual([true, false]);
 });

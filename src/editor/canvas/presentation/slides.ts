@@ -17,7 +17,7 @@ export interface Slide {
   readonly fitIds: readonly string[];
   /** IDs of the items that the slide covers, or null for all items. */
   readonly shown: ReadonlySet<string> | null;
-  readonly journey?: string | undefined;
+  readonly journey?: string;
   readonly frame?: string;
   readonly view?: View | undefined;
 }
@@ -30,7 +30,7 @@ export function slidesOf(design: Design, openBoxes: ReadonlyMap<string, Box>, op
   return [undefined, ...design.views.values()].flatMap((view) => {
     const diagram = diagramOf(design, view);
     const boxes = view?.id === openViewId ? openBoxes : itemBoxesOf(diagram, kindDirectory.isContainer);
-    return diagramSlides(diagram, boxes).map((slide) => ({ journey: view?.journey, ...slide, view }));
+    return diagramSlides(diagram, boxes).map((slide) => ({ ...slide, view }));
   });
 }
 

@@ -5,9 +5,9 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { retainItems } from "#src/core/design/commands/reparent-item.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
-import { nextId } from "#src/core/design/ids.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
@@ -18,6 +18,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { showDiagram } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { formatNameList } from "#src/io/report/group-identical-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 const isEditable = ({ store }: Session): boolean => requireEditable(store.getState()) === null;
@@ -55,7 +56,7 @@ function changeMembers(session: Session, label: string, diagram: Design, change:
   const next = withDiagramLayout(main, changed, diagramOf(main, changed));
   if (!main.views.has(view.id)) session.openView(next);
   else if (isEditable(session)) saveView(session, label, next);
-  else session.openView({ ...next, id: nextId(main, "view") });
+  else session.openView(createView(main, { ...next, name: recordName(view) }));
 }
 
 export function addToView(session: Session, ids: readonly string[]): void {
@@ -74,8 +75,9 @@ export function removeFromView(session: Session, itemIds: Iterable<string>): voi
   const label = "Delete from design";
   const run = () => session.runOrNotify(label, () => removeItems(session.getDesign(), { ids }), null);
   // A group can have members that the view doesn't show.
-  const offer = ids.length === 0 || nodes.some(isGroup) ? undefined : { label, run };
+  const offer = ids.length === 0 || nodes.some(isGroup) ? undefined : { label, run, isForLastStep: true };
+  const subject = formatNameList(nodes.map(recordName)) || describeItems(diagram, unlocked);
   if (unlocked.length === 0)
     session.notify("info", "Locked items stay in the view. Press Ctrl+Shift+L to unlock an item.");
-  else session.notify("info", `Removed ${describeItems(diagram, unlocked)} from this view only.`, offer);
+  else session.notify("info", `Removed ${subject} from this view only.`, offer);
 }

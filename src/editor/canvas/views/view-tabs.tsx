@@ -1,13 +1,16 @@
 import { Plus, X } from "lucide-react";
-import { type ReactNode, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { groupSubject } from "#src/core/appearance/views/create-view.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, canvasItemCount } from "#src/core/design/queries.ts";
 import { mainViewName, type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
+import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
+import { closeQuestion, showQuestion } from "#src/editor/ui-store/open-question.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import {
   useActions,
   useDesign,
@@ -56,6 +59,7 @@ export function ViewTabs(): ReactNode {
       [session, open, views, hasNodes],
     ),
   );
+  useViewQuestion(open?.scenario);
   const closePrompt = (): void => setPrompt(undefined);
 
   function renderTab(view?: View): ReactNode {
@@ -123,6 +127,22 @@ export function ViewTabs(): ReactNode {
       {open && <OutsideCounts />}
     </>
   );
+}
+
+/** It outlives the tabs, so that a question that the user closed doesn't open again after a preview or a sequence. */
+const viewQuestionSlice = defineSlice<string | undefined>(() => undefined);
+
+/** Shows a what-if view's question, with its marks on the canvas, until the user leaves the view. */
+function useViewQuestion(savedId: string | undefined): void {
+  const session = useSessionCommands();
+  useEffect(() => {
+    const { design, redaction } = session.store.getState();
+    const scenario = design.scenarios.get(savedId ?? "");
+    if (uiStore(session).get(viewQuestionSlice) === savedId) return;
+    uiStore(session).set(viewQuestionSlice, savedId);
+    if (scenario && redaction === null) showQuestion(session, questionOf(scenario), { savedId });
+    else closeQuestion(session);
+  }, [session, savedId]);
 }
 
 const nameOf = (view?: View): string => (view ? recordName(view) : mainViewName);
