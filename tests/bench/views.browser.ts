@@ -15,7 +15,7 @@ const views = Array.from({ length: viewCount }, (_, index) => ({
 test("switching views", async ({ browser }) => {
   await compareCosts({
     title: "200 components and ten views, main-thread ms",
-    reference: "opening 20 components",
+    reference: "opening 20",
     maxRatio: 1,
     async measure() {
       const { page, time } = await open(browser, JSON.stringify({ ...large, views }));

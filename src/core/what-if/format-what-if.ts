@@ -17,9 +17,9 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency, formatLatencyChange } from "#src/core/util/precision.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import type { RemovalResult } from "./assess-removal.ts";
 import { describeJourneyImpact, describeStall, describeTransition, hasStalls } from "./describe-journey-impact.ts";
 import type { Outage } from "./outage.ts";
@@ -198,12 +198,6 @@ export function formatSlowestP99(design: Design, result: Pick<Consequence, "slow
   const isDown = result.journeys.some(({ id, verdict }) => id === result.slowest?.journey && verdict === "lost");
   const text = result.slowest?.afterMs !== null ? `${before} → ${after}` : isDown ? "Down" : "Overloaded";
   return name === undefined ? [] : [text, ...(design.journeys.size > 1 ? [name] : [])];
-}
-
-/** Formats a list of names and truncates a long one: "A, B, C, and 2 more." */
-export function formatShortList(names: readonly string[]): string {
-  const more = names.length - 3;
-  return more <= 1 ? joinWithAnd(names) : `${names.slice(0, 3).join(", ")}, and ${formatCount(more)} more`;
 }
 
 export function listNodes(design: Design, items: readonly { readonly node: string }[]): string {

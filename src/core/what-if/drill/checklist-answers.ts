@@ -14,7 +14,8 @@ import {
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { describeRecoveryDelay, formatShortList, listNodes } from "../format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
+import { describeRecoveryDelay, listNodes } from "../format-what-if.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 import { findDetector } from "./describe-detection.ts";
 import { describeBlockedTransactions, describeImpact } from "./describe-impact.ts";

@@ -1,7 +1,8 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { describeLoadImpact, describeUserImpact, formatShortList } from "../format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
+import { describeLoadImpact, describeUserImpact } from "../format-what-if.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
 const maxJourneyLines = 4;

@@ -13,7 +13,7 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatShortList } from "../format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 

@@ -12,13 +12,13 @@ import { undeletableItems } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { requireEditable } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { showDiagram } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
-import { formatNameList } from "#src/io/report/group-identical-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 const isEditable = ({ store }: Session): boolean => requireEditable(store.getState()) === null;
@@ -76,7 +76,7 @@ export function removeFromView(session: Session, itemIds: Iterable<string>): voi
   const run = () => session.runOrNotify(label, () => removeItems(session.getDesign(), { ids }), null);
   // A group can have members that the view doesn't show.
   const offer = ids.length === 0 || nodes.some(isGroup) ? undefined : { label, run, isForLastStep: true };
-  const subject = formatNameList(nodes.map(recordName)) || describeItems(diagram, unlocked);
+  const subject = formatShortList(nodes.map(recordName)) || describeItems(diagram, unlocked);
   if (unlocked.length === 0)
     session.notify("info", "Locked items stay in the view. Press Ctrl+Shift+L to unlock an item.");
   else session.notify("info", `Removed ${subject} from this view only.`, offer);

@@ -10,7 +10,7 @@ import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { listMetricChanges, type MetricChange, recoveryMsOf, riskCountChange } from "#src/core/risks/metric-changes.ts";
 import { isOverload } from "#src/core/risks/open-risks.ts";
 import { failureAfterFix, failureOf } from "#src/core/risks/risk-failure.ts";
-import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";

@@ -3,7 +3,7 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { maxBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, callRateOf } from "../evaluation/analyzed-design.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";

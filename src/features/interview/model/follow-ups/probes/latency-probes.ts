@@ -1,7 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { descending, idsOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
-import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import {
   analyzeForEvaluation,
   connectedJourneys,

@@ -4,7 +4,7 @@ import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import { idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { type AnalyzedDesign, roleOf } from "../../evaluation/analyzed-design.ts";
 import { isWaitedFor } from "../../evaluation/is-waited-for.ts";
 import { growthFactor, tieFactor } from "../../evaluation/overloaded-nodes.ts";
