@@ -4,6 +4,8 @@ import { afterAll, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { visibleSubset } from "#src/core/design/views/view.ts";
+import { allDiagrams } from "#src/io/all-diagrams.ts";
 import { writeDrawio } from "#src/io/formats/drawio/write.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
@@ -91,26 +93,35 @@ test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection"
   await page.evaluate(() => Object.assign(window, { mxLoadResources: false, mxLoadStylesheets: false }));
   await page.addScriptTag({ path: require.resolve("mxgraph/javascript/mxClient.min.js") });
   for (const design of await exportTestDesigns()) {
+    // Like draw.io, this parses each page as its own document, because IDs are unique only within a page.
+    const pages = writeDrawio({ design, report: null }).match(/<diagram .*?<\/diagram>/gs) ?? [];
     const decoded = await page.evaluate(
-      (text) => {
-        const xml = mxUtils.parseXml(text);
-        const cells = Object.values(new mxCodec(xml).decode(xml.querySelector("mxGraphModel")).cells);
-        const recordOf = (cell: MxCell | null) => JSON.parse(cell?.value?.getAttribute("plimsoll") ?? "{}");
-        const idOf = (cell: MxCell | null) => recordOf(cell).id;
-        // draw.io parses a tooltip as HTML.
-        const hasTextTooltip = ({ value }: MxCell) => /^[^<]+$/.test(value.getAttribute("tooltip") ?? "");
-        const shown = cells.filter((cell) => (recordOf(cell).source || recordOf(cell).kind) && hasTextTooltip(cell));
-        return shown.map((cell) =>
-          cell.edge ? `${idOf(cell.source)} -> ${idOf(cell.target)}` : `${idOf(cell)} in ${idOf(cell.parent)}`,
-        );
-      },
-      writeDrawio({ design, report: null }),
+      (texts) =>
+        texts.map((text) => {
+          const xml = mxUtils.parseXml(text);
+          const cells = Object.values(new mxCodec(xml).decode(xml.querySelector("mxGraphModel")).cells);
+          const recordOf = (cell: MxCell | null) => JSON.parse(cell?.value?.getAttribute("plimsoll") ?? "{}");
+          const idOf = (cell: MxCell | null) => recordOf(cell).id;
+          // draw.io parses a tooltip as HTML.
+          const hasTextTooltip = ({ value }: MxCell) => /^[^<]+$/.test(value.getAttribute("tooltip") ?? "");
+          const shown = cells.filter((cell) => (recordOf(cell).source || recordOf(cell).kind) && hasTextTooltip(cell));
+          return shown
+            .map((cell) =>
+              cell.edge ? `${idOf(cell.source)} -> ${idOf(cell.target)}` : `${idOf(cell)} in ${idOf(cell.parent)}`,
+            )
+            .sort();
+        }),
+      [...pages],
     );
-    const expected = [
-      ...[...design.nodes.values()].map(({ id, parent }) => `${id} in ${parent}`),
-      ...[...design.edges.values()].map(({ source, target }) => `${source} -> ${target}`),
-    ];
-    expect.soft(decoded.sort(), design.name).toEqual(expected.sort());
+    const expected = allDiagrams(design)
+      .map(visibleSubset)
+      .map(({ nodes, edges }) =>
+        [
+          ...[...nodes.values()].map(({ id, parent }) => `${id} in ${parent}`),
+          ...[...edges.values()].map(({ source, target }) => `${source} -> ${target}`),
+        ].sort(),
+      );
+    expect.soft(decoded, design.name).toEqual(expected);
   }
 });
 
