@@ -215,7 +215,7 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await expect(componentNode(page, "Spreader")).toHaveAccessibleName(/per second/);
   await expect(designName(page)).toHaveValue(title);
   await runCommand(page, "Copy description");
-  await expect.poll(() => readClipboard(page)).toMatch(/peak load.*\nSpreader: .* utilization → /s);
+  await expect.poll(() => readClipboard(page)).toMatch(/meets all 4\sSLOs.*\nSpreader: .* utilization → /s);
   const section = await openSection(page, "Utilization by component");
   await section.getByRole("button", { name: /^Show \d+ more/ }).click();
   await runCommand(page, "Copy visible tables");
