@@ -1,10 +1,11 @@
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, posix, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
+import { marked } from "marked";
 import { chromium } from "playwright";
 import { extractText } from "unpdf";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -27,6 +28,13 @@ const run = (program: string, args: readonly string[], cwd = folder) =>
   spawnSync(program, args, { cwd, env, encoding: "utf8" });
 const plimsoll = (line: string) => run(command, line.split(" "));
 const read = (name: string) => readFileSync(join(folder, name), "latin1");
+
+/** Returns the paths that a Markdown page's relative links and images point to, from the package's root. */
+function listLinkedFiles(page: string, markdown: string): readonly string[] {
+  return [...marked(markdown, { async: false }).matchAll(/<[^<>]+ (?:href|src)="(?![a-z]+:|#)([^"#]+)/g)].map(
+    ([, link = ""]) => posix.join(posix.dirname(page), decodeURI(link)),
+  );
+}
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -103,9 +111,9 @@ describe("installed from a tarball", () => {
     expect(
       packed.files
         .map(({ path }) => path)
-        .filter((path) => !/^(?:dist|docs)\//.test(path))
+        .filter((path) => !/^(?:dist|docs)\/|\/README\.md$/.test(path))
         .sort(),
-    ).toEqual(["LICENSE", "README.md", "package.json", manifest.bin.plimsoll]);
+    ).toEqual(["CONTRIBUTING.md", "LICENSE", "README.md", "package.json", "public/fidelity.md", manifest.bin.plimsoll]);
     expect(manifest).not.toHaveProperty("dependencies");
     const licenses = ["node", "editor"]
       .map((name) => read(`node_modules/plimsoll/dist/${name}/third-party-licences.md`))
@@ -122,6 +130,25 @@ describe("installed from a tarball", () => {
       "@pydantic/genai-prices",
     ])
       expect(licenses).toContain(`## ${name} `);
+  });
+
+  test("the package is private, so npm refuses to publish it", () => {
+    expect(JSON.parse(read("node_modules/plimsoll/package.json"))).toMatchObject({ private: true });
+  });
+
+  test("every relative link and image in the package's Markdown files points to a packed file", () => {
+    expect(
+      listLinkedFiles("docs/a.md", '[A](../b.md#c) ![D][d] <img src="e.png"> [F](https://f) `[G](g)`\n\n[d]: d.png'),
+    ).toEqual(["b.md", "docs/d.png", "docs/e.png"]);
+    const paths = packed.files.map(({ path }) => path);
+    const broken = paths
+      .filter((path) => path.endsWith(".md"))
+      .flatMap((page) =>
+        listLinkedFiles(page, read(`node_modules/plimsoll/${page}`))
+          .filter((target) => !paths.includes(target))
+          .map((target) => `${page} links to ${target}`),
+      );
+    expect(broken, 'Add the files to "files" in package.json').toEqual([]);
   });
 
   test("the installed CLI checks designs, imports Compose, and needs the optional packages only for PDF and PNG", async () => {
