@@ -47,7 +47,7 @@ test("what-if.md", async ({ page }) => {
   await saveScreenshot(page, "images/what-if.png");
 });
 
-test("routes.md", async ({ page }) => {
+test("journeys.md", async ({ page }) => {
   await openTemplate(page, "Food delivery app");
   await journeyRow(page, "Place an order").click();
   await page.getByRole("radio", { name: "Sequence" }).click();

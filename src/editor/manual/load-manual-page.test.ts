@@ -8,6 +8,8 @@ test.each([
   ["parts", "components"],
   ["programs", "library"],
   ["together", "collaboration"],
+  ["deploying", "self-hosting"],
+  ["deployment", "machines"],
 ])("the released route to %s opens the page %s", async (released, current) => {
   const page = await loadManualPage(current);
   expect(page).not.toBeNull();
@@ -15,6 +17,11 @@ test.each([
 });
 
 test.each([
+  ["cards", "Drawing", "Cards and logos"],
+  ["cards#logos", "Drawing", "Logos"],
+  ["entities-and-endpoints", "Journeys", "Entities and endpoints"],
+  ["routes", "Journeys", "Routes and sequence diagrams"],
+  ["text-pane", "Text syntax", "Text pane"],
   ["import-formats", "Importing", "Import formats"],
   ["import-formats#drawio", "Importing", "draw.io"],
   ["load-test-formats", "Calibration", "Load test formats"],
@@ -30,6 +37,15 @@ test.each([
   const page = await loadManualPage(route);
   expect(page).toMatchObject({ title, anchor: anchorOf(heading) });
   expect(page?.source).toContain(`# ${heading}\n`);
+});
+
+test("every page that was ever published still opens", async () => {
+  const published = `README accuracy analysis architecture calibration cards collaboration command-line components
+    deploying deployment design-file drawing entities-and-endpoints exports getting-started glossary importing inference
+    interview-review interviews journeys json-outputs library load-balancers mcp models performance real-software risks
+    routes scaling shards-and-replicas shortcuts simulation storage testing text-pane text-syntax views what-if`;
+  for (const name of published.split(/\s+/)) expect(await loadManualPage(name), name).not.toBeNull();
+  expect(await loadManualPage("nothing")).toBeNull();
 });
 
 test("links to sections of the same page and other pages become routes", async () => {
