@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { compileHints } from "./scripts/vite-plugins/compile-hints.mjs";
+import { constantImports } from "./scripts/vite-plugins/constant-imports.mjs";
 import { hostedModels } from "./scripts/vite-plugins/hosted-models.mjs";
 import { kernelBinary, kernelLicense } from "./scripts/vite-plugins/kernel.mjs";
 import { logoArtwork, logoLicenses } from "./scripts/vite-plugins/logos.mjs";
@@ -10,6 +11,7 @@ import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
 import { startupChunks } from "./scripts/vite-plugins/startup-chunks.mjs";
 import { templateThumbnails } from "./scripts/vite-plugins/template-thumbnails.mjs";
+import { testCache } from "./scripts/vite-plugins/test-cache.mjs";
 import { unpackedFonts } from "./scripts/vite-plugins/unpacked-fonts.mjs";
 import { metaPolicy } from "./src/server/security-headers.mjs";
 import { isFullSize } from "./tests/support/sample-size.ts";
@@ -64,6 +66,8 @@ export default defineConfig({
     unpackedFonts(),
     startupChunks(),
     compileHints(),
+    constantImports(),
+    testCache(),
     offlineFiles(),
     sharedWorkers(["analysis", "read-backup", "import", "interview", "simulation", "animation", "calibration"]),
   ],

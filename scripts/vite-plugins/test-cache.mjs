@@ -1,0 +1,19 @@
+/** Other plugins generate these modules, so a file's own text doesn't show whether its cached copy is current. */
+const generatedModule = /\/(?:kernel-binary|hosted-model-table|logo-artwork|thumbnail-urls)\.ts/;
+
+/**
+ * Caches transformed modules in node_modules between test runs, because transforming the source takes longer than most
+ * test files.
+ * @returns {import("vitest/config").Plugin}
+ */
+export function testCache() {
+  return {
+    name: "plimsoll-test-cache",
+    config: () => ({ test: { experimental: { fsModuleCache: true } } }),
+    configureVitest({ experimental_defineCacheKeyGenerator: defineCacheKey }) {
+      defineCacheKey(({ id, sourceCode }) =>
+        generatedModule.test(id) || sourceCode.includes("import.meta.glob") ? false : "",
+      );
+    },
+  };
+}
