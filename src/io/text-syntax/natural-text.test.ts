@@ -113,11 +113,22 @@ describe("natural text", () => {
     ["users 100 reads per second", 100],
     ["users 90/s reads 10/s writes", 100],
     ["users reads 100/s", 100],
+    ["cron every 5s", 0.2],
+    ["cron x2 every 5s", 0.2],
+    ["rollup job (hourly)", 1 / 3600],
+    ["report (cron, daily)", 1 / 86_400],
+    ["backup every night", 1 / 86_400],
+    ["poller: every minute", 1 / 60],
+    ["50k sensors every 10s", 5000],
+    ["90,000 water meters every 15 min", 100],
+    ["sensors 50000 devices every 10s", 5000],
+    ["sync job 40 ms every 2s", 0.5],
   ])("reads the rate in %j", (text, rate) => {
     const { design, warnings } = applyTextSyntax(text);
     expect([design.nodes.size, warnings]).toEqual([1, []]);
     expect([...design.journeys.values()].reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0)).toBeCloseTo(
       rate,
+      9,
     );
   });
 
@@ -125,7 +136,7 @@ describe("natural text", () => {
     ..."2 factor auth,3d renderer,s3,shard 1,gpt-4o,us-east-1,route 53,postgres 16,shard 2 replicas,tier 2 servers".split(
       ",",
     ),
-    ..."two phase commit,video calls service,slow queries log,read replica,write api,search [v2],2fa service".split(
+    ..."daily digest,active users daily,two phase commit,video calls service,slow queries log,read replica,write api,search [v2],2fa service".split(
       ",",
     ),
   ])("keeps %j as a name", (name) => {
@@ -160,6 +171,7 @@ describe("natural text", () => {
     ["api -> db: query 20 ms", "“20 ms” is only a label"],
     ["api -> db: gzip 70% compression", "“70%” is only a label"],
     ["kafka 7 days", "no unlabeled duration"],
+    ["loader (every 5 min) -> s3; kafka -> loader", "The schedule is ignored"],
     ["api x2; api x3", "replaces an earlier one"],
     ["users -> api: 100 rps", "only a label"],
   ])("warns that %j sets nothing", (text, warning) => {

@@ -99,7 +99,8 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   const followsName = inQuotes !== null || (context?.continuesAmounts ?? true);
   const { rest, typeText, ...split } = splitName(rawText, from, pairs, followsName, inQuotes);
   const skipped = isSentence && inQuotes === null ? (article.exec(rawText.slice(0, rest))?.[0].length ?? 0) : 0;
-  const before = inQuotes === null ? readCountBefore(rawText.slice(skipped, rest)) : null;
+  const before =
+    inQuotes === null ? readCountBefore(rawText.slice(skipped, rest), "scheduledPerSecond" in split.amounts) : null;
   const afterCount = skipped + (before?.length ?? 0);
   const leading = readLeadingFacts(inQuotes === null ? rawText.slice(afterCount, rest) : "");
   const nameFrom = afterCount + leading.length;

@@ -59,6 +59,8 @@ export interface Amounts {
   readonly mayBeTtl?: true;
   /** Request rates. Each one defines a journey. */
   readonly rates?: readonly ParsedRate[];
+  /** The rate of one sender, as in "every 5 min". It becomes a rate unless the component is called. */
+  readonly scheduledPerSecond?: number;
   /** Divides a total rate, as in "4k/s 90% reads". */
   readonly readFraction?: number;
   readonly shards?: number;

@@ -13,7 +13,7 @@ import type { ParseWarning } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
 import { undecided } from "./plan-node.ts";
 import { planNodes } from "./plan-nodes.ts";
-import { planRates } from "./plan-rates.ts";
+import { planRates, withScheduledRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
 
 /** The changes that result from editing a component's name field. */
@@ -47,7 +47,8 @@ export function planName(design: Design, id: string, text: string): NamePlan {
     isGroup: false,
     ...(isType && { typeText }),
   };
-  const [component = typed] = planDesignFacts({ nodes: [typed] }, draft, warn);
+  const scheduled = withScheduledRates({ nodes: [typed], arrows: [] }, draft, warn);
+  const [component = typed] = planDesignFacts({ nodes: scheduled }, draft, warn);
   planNodes(
     { nodes: [component], arrows: [] },
     draft,

@@ -8,12 +8,41 @@ import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { excluding, indexById, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
-import type { ParsedNode, ParsedRate, Warn } from "./parsed-text.ts";
+import { nameKeyOf } from "./node-name-index.ts";
+import type { ParsedNode, ParsedRate, ParsedText, Warn } from "./parsed-text.ts";
+import { resolveNewNode } from "./plan-node.ts";
+
+/** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
+export function withScheduledRates(
+  { nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">,
+  { before }: Draft,
+  warn: Warn,
+): readonly ParsedNode[] {
+  if (nodes.every((node) => node.scheduledPerSecond === undefined)) return nodes;
+  const callees = [
+    ...arrows.flatMap(({ to }) => to?.map(({ nodeIndex }) => nodes[nodeIndex]) ?? []),
+    ...[...before.edges.values()].map(({ target }) => before.nodes.get(target)),
+  ];
+  const called = new Set(callees.map((node) => node && nameKeyOf(node)));
+  return nodes.map(({ scheduledPerSecond, ...node }): ParsedNode => {
+    if (scheduledPerSecond === undefined) return node;
+    const { name } = recognizeName(node.name);
+    if (node.rates !== undefined || called.has(nameKeyOf(node)) || called.has(nameKeyOf({ name }))) {
+      warn({ at: node.at, text: `The schedule is ignored because ${name} has a rate or a caller.` });
+      return node;
+    }
+    const rates = (perSecond: number) => [{ operation: "read", perSecond, isTotal: true } as const];
+    const isClient = kindDirectory.isSource(resolveNewNode({ ...node, rates: rates(scheduledPerSecond) }).kind);
+    const senders = (isClient && node.instances) || 1;
+    return { ...(isClient ? omit(node, "instances") : node), rates: rates(senders * scheduledPerSecond) };
+  });
+}
 
 /**
  * Assigns the typed rates, in order, to the journeys that start at this component, matching read rates to reads and

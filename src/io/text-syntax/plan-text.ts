@@ -21,7 +21,7 @@ import { type PlannedLink, planConnections } from "./plan-connections.ts";
 import { JourneyPlanner } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
-import { planRates } from "./plan-rates.ts";
+import { planRates, withScheduledRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
 import { planViews } from "./plan-views.ts";
 import { routeChains } from "./route-chains.ts";
@@ -85,7 +85,8 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     declared.design,
     typed.nodes.flatMap(({ id, hasExactId }) => (hasExactId && id) || []),
   );
-  const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(typed, draft, warn) }, draft);
+  const scheduled = { ...typed, nodes: withScheduledRates(typed, draft, warn) };
+  const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(scheduled, draft, warn) }, draft);
 
   const { ids, finish, truncatedAt: extraNodeAt } = planNodes(parsed, draft, nameIndex, warn, maxNodes);
   if (extraNodeAt !== undefined) return refuseOverLimit(extraNodeAt, maxNodes, "new components");

@@ -16,7 +16,7 @@ import {
   toRatio,
 } from "./facts/value-patterns.ts";
 import type { Amounts, ParsedJourney } from "./parsed-text.ts";
-import { maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
+import { connector, maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 
 /** Matches "timeout 2s", "timeout=2s", and "2s timeout". The capture groups of `value` keep their order. */
@@ -140,7 +140,26 @@ const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, 
   Number(number) > 100 ? null : { readFraction: toRatio(reads ? number : String(100 - Number(number))) },
 );
 
-const nodeSuffixes = [...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
+const every = String.raw`every\s(?:${duration}|(${period}|night))`;
+
+function readSchedule([digits = "1", unit, word = ""]: readonly (string | undefined)[], count = "1"): Amounts | null {
+  const [periodMs, requests] = [toMs(digits, unit ?? word.replace(/night|dai/i, "d")), amountOf(count, "")];
+  return periodMs && requests ? { scheduledPerSecond: (1000 * requests) / periodMs } : null;
+}
+
+const scheduleSuffixes: readonly Suffix<Amounts>[] = [
+  // In "500 meters every minute", the count and the noun are the name.
+  suffix(String.raw`(\d[\d.,]*[km]?)\s([a-z]+)\s${every}`, ([count, noun = "", ...groups], _before, { subject }) =>
+    /^\d/.test(subject) || startsWithUnit(noun) ? null : readSchedule(groups, count),
+  ),
+  suffix(every, (groups) => readSchedule(groups)),
+  // In "1M orders daily", the word isn't a schedule.
+  suffix("(hour|dai|night|week)ly", ([word], before) =>
+    connector.test(before) ? readSchedule(["1", undefined, word]) : null,
+  ),
+];
+
+const nodeSuffixes = [...scheduleSuffixes, ...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
 
 /**
  * Parses amounts from the end of the text. `rest` is the number of characters before them.
@@ -201,8 +220,13 @@ const multiplier = /^(\d{1,7})\s?(?:[x×]\s+|[*×]\s*(?=\S))/i;
 const leadingCount = new RegExp(String.raw`^([1-9]\d{0,6}|${numberNames.slice(2).join("|")})\s+(?=\p{L})`, "iu");
 
 /** Parses the leading count in "3 x api" or "3 app servers", and returns it with its length in characters. */
-export function readCountBefore(text: string): { readonly instances: number; readonly length: number } | null {
+export function readCountBefore(
+  text: string,
+  isScheduled = false,
+): { readonly instances: number; readonly length: number } | null {
   const start = text.slice(0, maxPhraseLength);
+  const [senders] = (isScheduled && /^\d[\d.,]*[km]?\s(?=\p{L}.*s$)/iu.exec(start)) || [];
+  if (senders) return { instances: amountOf(senders.trim(), "") ?? 1, length: senders.length };
   const explicit = multiplier.exec(start);
   const found = explicit ?? leadingCount.exec(start);
   if (found === null) return null;
