@@ -17,8 +17,8 @@ const pages = readdirSync(join(root, "docs"))
   .sort();
 
 // An e2e test checks shortcuts.md, because the list of shortcuts comes from the running editor. A slow test
-// checks real-software.md.
-test.each(pages.filter((page) => !["shortcuts.md", "real-software.md"].includes(page)))(
+// checks accuracy.md.
+test.each(pages.filter((page) => !["shortcuts.md", "accuracy.md"].includes(page)))(
   "the generated sections of docs/%s are current",
   (page) => {
     checkGeneratedSections(
@@ -42,17 +42,7 @@ const pagesByTask: Readonly<Record<string, readonly string[]>> = {
     "shards-and-replicas",
     "load-balancers",
   ],
-  Analyze: [
-    "analysis",
-    "journeys",
-    "risks",
-    "what-if",
-    "scaling",
-    "simulation",
-    "calibration",
-    "models",
-    "real-software",
-  ],
+  Analyze: ["analysis", "journeys", "risks", "what-if", "scaling", "simulation", "calibration", "models"],
   Share: ["exports", "collaboration", "storage", "self-hosting"],
   Practice: ["interviews", "interview-review"],
   Automate: ["command-line", "json-outputs", "library", "mcp"],

@@ -20,6 +20,7 @@ test.each([
   ["cards", "Drawing", "Cards and logos"],
   ["cards#logos", "Drawing", "Logos"],
   ["entities-and-endpoints", "Journeys", "Entities and endpoints"],
+  ["real-software", "Accuracy and likely ranges", "Predicted against measured"],
   ["routes", "Journeys", "Routes and sequence diagrams"],
   ["text-pane", "Text syntax", "Text pane"],
   ["import-formats", "Importing", "Import formats"],

@@ -12,6 +12,7 @@ const movedRoutes: ReadonlyMap<string, string> = new Map([
   ["deployment", "machines"],
   ["cards", "drawing/cards-and-logos"],
   ["entities-and-endpoints", "journeys/entities-and-endpoints"],
+  ["real-software", "accuracy/predicted-against-measured"],
   ["routes", "journeys/routes-and-sequence-diagrams"],
   ["text-pane", "text-syntax/text-pane"],
   ["import-formats", "importing/import-formats"],
