@@ -1,4 +1,4 @@
-// npm run rig [-- CASE …]: measures real HAProxy, nginx, PgBouncer, and Redis on loopback. See docs/real-software.md.
+// npm run rig [-- CASE …]: measures real HAProxy, nginx, PgBouncer, and Redis on loopback. See docs/accuracy.md.
 import "./lib/node-version.mjs";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled } from "./install.mjs";

@@ -21,7 +21,10 @@ function formatEntries(entries: readonly Entry[]): string {
 export function formatCommandReference(program: Command): string {
   const help = program.createHelp();
   const commands = leavesOf(program);
-  const optionEntry = (option: Option): Entry => [option.flags, help.optionDescription(option)];
+  const optionEntry = (option: Option): Entry => [
+    option.flags,
+    option.long === "--json" ? "print one JSON object" : help.optionDescription(option),
+  ];
   const entriesOf = (command: Command): readonly Entry[] => [
     ...command.registeredArguments.map((argument): Entry => [argument.name(), help.argumentDescription(argument)]),
     ...optionsOf(command).map(optionEntry),

@@ -52,6 +52,17 @@ const commandOptionNames = new Set(
   createProgram().commands.flatMap(({ options }) => options.map((option) => option.attributeName())),
 );
 
+/** The arguments that select a design. docs/mcp.md lists them under "Inputs". */
+const designArguments = ["design", "file", "rate", "samplingRate", "page", "profiles", "with"];
+
+function formatArguments(names: readonly string[], required: readonly string[] = []): string {
+  const hasInputs = designArguments.every((name) => names.includes(name));
+  const others = names
+    .filter((name) => !hasInputs || !designArguments.includes(name) || required.includes(name))
+    .map((name) => inlineCode(name) + (required.includes(name) ? " (required)" : ""));
+  return [...(hasInputs ? ["[Inputs](#inputs)"] : []), ...others].join(", ");
+}
+
 const linkDestinations: Readonly<Record<keyof typeof linkLimits, string>> = {
   mail: "Email",
   chats: "Chat apps",
@@ -85,9 +96,7 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
       Object.entries(tools).map(([name, tool]) => [
         inlineCode(name),
         tool.description,
-        tool.argumentNames
-          .map((key) => inlineCode(key) + (tool.required?.includes(key) ? " (required)" : ""))
-          .join(", "),
+        formatArguments(tool.argumentNames, tool.required),
         Object.keys(tool.outputs).map(inlineCode).join(", "),
       ]),
     ),

@@ -19,17 +19,26 @@ function formatCell(metrics: CaseResult["metrics"], pattern: RegExp, format: (va
   return isMatch ? text : `**${text}**`;
 }
 
-export function formatComparisonTable(results: readonly CaseResult[]): string {
-  return formatTable(
-    ["Program", "Case", "Requests", "Mean (ms)", "p99 (ms)", "Error rate", "Metrics that match"],
-    results.map(({ measuredCase: { program, description, scenario, requests }, metrics }) => [
-      program,
-      scenario === undefined ? description : `${description} (\`simulate\`)`,
-      formatNumber(requests, { digits: 2 }),
-      formatCell(metrics, /Ms\.mean$/, formatNumber),
-      formatCell(metrics, /Ms\.p99$/, formatNumber),
-      formatCell(metrics, /errorRate$/, formatErrorRate),
-      `${metrics.filter(({ isMatch }) => isMatch).length} of ${metrics.length}`,
-    ]),
+function formatMatches(metrics: CaseResult["metrics"]): string {
+  return `${metrics.filter(({ isMatch }) => isMatch).length} of ${metrics.length}`;
+}
+
+/** Lists the blind cases and the other cases that miss, and sums up the rest. */
+export function formatComparisonTable(blind: readonly CaseResult[], others: readonly CaseResult[]): string {
+  const rowOf = ({ measuredCase: { program, description }, metrics }: CaseResult, isBlind: boolean) => [
+    `${isBlind ? "**Blind.** " : ""}${program}: ${description}`,
+    formatCell(metrics, /Ms\.mean$/, formatNumber),
+    formatCell(metrics, /Ms\.p99$/, formatNumber),
+    formatCell(metrics, /errorRate$/, formatErrorRate),
+    formatMatches(metrics),
+  ];
+  const misses = others.filter(({ metrics }) => metrics.some(({ isMatch }) => !isMatch));
+  const summary =
+    `Of ${others.length} other cases, ${others.length - misses.length} match in every metric, and ` +
+    `${formatMatches(others.flatMap(({ metrics }) => metrics))} metrics match. The table has the blind cases and the misses.`;
+  const table = formatTable(
+    ["Case", "Mean (ms)", "p99 (ms)", "Error rate", "Metrics that match"],
+    [...blind.map((result) => rowOf(result, true)), ...misses.map((result) => rowOf(result, false))],
   );
+  return `${summary}\n\n${table}`;
 }
