@@ -9,6 +9,7 @@ import {
 } from "#src/core/metrics/simulation/run-defaults.ts";
 import { defaultHeadroom, defaultScalingLoad } from "#src/core/planning/scaling/scaling-plan.ts";
 import { levels } from "#src/features/interview/model/questions/question.ts";
+import { loadTestToolList } from "#src/io/load-tests/load-test.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { addExportCommands } from "./export-commands.ts";
 import { addImportOptions, importedInput } from "./import-options.ts";
@@ -175,7 +176,7 @@ export function createProgram(): Command {
   root
     .command("readings")
     .description("print the rate, latency, and caveats of load test results")
-    .argument("<results...>", "results of k6, JMeter, Locust, Gatling, wrk, wrk2, vegeta, or hey")
+    .argument("<results...>", `results of ${loadTestToolList}`)
     .option("--json", "print the readings as one JSON object")
     .action(async (results: readonly string[], options: { json?: boolean }) =>
       (await import("./calibrate-command.ts")).printReadings(results, options.json === true, print),

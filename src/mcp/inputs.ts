@@ -1,6 +1,7 @@
 import { exportExtensions } from "#src/api/export-design.ts";
 import { defaultDuration } from "#src/api/options.ts";
 import { tableNames } from "#src/io/formats/formats.ts";
+import { loadTestToolList } from "#src/io/load-tests/load-test.ts";
 import { paperSizes } from "#src/io/report/page-layout.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 
@@ -75,7 +76,7 @@ export const inputs = {
   results: {
     type: "array",
     items: { type: "string" },
-    description: "Paths to results of k6, JMeter, Locust, Gatling, wrk, wrk2, vegeta, or hey",
+    description: `Paths to results of ${loadTestToolList}`,
   },
   measurements: {
     type: "array",

@@ -13,6 +13,7 @@ import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { loadTestToolList } from "#src/io/load-tests/load-test.ts";
 import { mergeMeasurements, toMeasurements } from "#src/io/measurements/to-measurements.ts";
 import styles from "./calibration.module.css";
 import { type EngineProps, useEngineResponse } from "./calibration-engine.ts";
@@ -106,7 +107,7 @@ function ResultsDialog(props: CalibrationDialogProps & { readonly initialTarget:
       <Dialog
         open
         title={title}
-        description="Add a result from k6, JMeter, Locust, Gatling, wrk, wrk2, vegeta, or hey."
+        description={`Add a result from ${loadTestToolList}.`}
         width="large"
         footer={footer}
         onClose={close}

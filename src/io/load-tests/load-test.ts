@@ -1,14 +1,20 @@
-export type LoadTestTool =
-  | "k6"
-  | "JMeter"
-  | "Locust"
-  | "Gatling"
-  | "wrk"
-  | "wrk2"
-  | "vegeta"
-  | "hey"
-  | "bombardier"
-  | "HTTP Load Generator";
+const tools = [
+  "k6",
+  "JMeter",
+  "Locust",
+  "Gatling",
+  "wrk",
+  "wrk2",
+  "vegeta",
+  "hey",
+  "bombardier",
+  "HTTP Load Generator",
+] as const;
+
+export type LoadTestTool = (typeof tools)[number];
+
+/** The supported tools, for help text and errors. */
+export const loadTestToolList: string = `${tools.slice(0, -1).join(", ")}, or ${tools.at(-1)}`;
 
 /** In milliseconds. A value is null if the file doesn't have it, or has too few samples to compute it. */
 export type LoadTestLatency = Readonly<Record<"mean" | "min" | "p50" | "p90" | "p95" | "p99" | "max", number | null>>;

@@ -13,7 +13,14 @@ import {
   maxLoadTestBytes,
   sampleEnds,
 } from "./detect-load-test.ts";
-import type { LoadTestLatency, LoadTestProblem, LoadTestReading, LoadTestRun, LoadTestTool } from "./load-test.ts";
+import {
+  type LoadTestLatency,
+  type LoadTestProblem,
+  type LoadTestReading,
+  type LoadTestRun,
+  type LoadTestTool,
+  loadTestToolList,
+} from "./load-test.ts";
 import { firstKnown, LoadTestError, type RawLatency, type RawReading, type RawRun } from "./raw-run.ts";
 import { readGatlingBinary, readGatlingConsole, readGatlingLog, readGatlingStats } from "./read-gatling.ts";
 import {
@@ -123,10 +130,9 @@ function readRawRuns(input: Uint8Array | string): readonly (readonly [LoadTestTo
   const consoles = matches.filter(([, format]) => format === consoleFormat);
   const [best] = matches;
   if (best === undefined) {
-    const tools = "k6, JMeter, Locust, Gatling, wrk, wrk2, vegeta, or hey";
     const subject =
       text.trim() === "" ? "The file is empty" : "The file isn't a load test result in a supported format";
-    throw new LoadTestError(`${subject}. Use the summary or the samples from ${tools}.`);
+    throw new LoadTestError(`${subject}. Use the summary or the samples from ${loadTestToolList}.`);
   }
   // A log or a page with console output can also quote a piece of JSON, so JSON has to be the whole file to win.
   const isQuoted = consoles.length > 0 && best[1].includes("JSON") && !/^\s{0,999}[{[]/.test(text);
