@@ -31,6 +31,7 @@ export interface ParsedRate {
   readonly isTotal?: true;
   /** True for a volume per day or longer, unless the text calls it a peak. */
   readonly isMean?: true;
+  readonly isPeak?: true;
 }
 
 /** A phrase such as "4 vCPU". It becomes settings once the component's type is known. */

@@ -24,6 +24,14 @@ test.each([
   expect([ratesOf(design), warnings]).toEqual([rates, []]);
 });
 
+test.each(["fans 200/s peak 2k/s", "fans avg 200/s, 2k/s peak", "fans (peak 2k/s, 200/s on average)"])(
+  "doesn't add the average to the peak in %j",
+  (text) => {
+    const { design, warnings } = applyTextSyntax(text);
+    expect([ratesOf(design), warnings]).toEqual(["read 2000", [expect.stringContaining("only the peak")]]);
+  },
+);
+
 test.each([
   ["fans 90% reads", "after a total rate"],
   ["fans writes 5/s 90% reads", "after a total rate"],

@@ -60,7 +60,7 @@ export function planRates(
   const note = (text: string): void => warn({ at, text, isNote: true });
   if (readFraction !== undefined && !component.rates?.[0]?.isTotal)
     warn({ at, text: "This percentage is ignored. Write it after a total rate, as in “1k/s 90% reads”." });
-  const rates = (component.rates ?? [])
+  const rates = withoutAverage(component.rates ?? [], note)
     .filter((rate) => addsToBlocks(rate, node, blocks, note))
     .flatMap((rate) => splitRate(rate, readFraction));
   const [first] = rates;
@@ -87,6 +87,16 @@ export function planRates(
     }
     setRate(existing[operation][before] ?? null, node, operation, perSecond, draft);
   }
+}
+
+/** In "200/s, peak 2k/s", both rates describe the same traffic. */
+function withoutAverage(rates: readonly ParsedRate[], note: (text: string) => void): readonly ParsedRate[] {
+  const [first, second] = rates;
+  if (!first || !second || rates.length > 2 || first.isPeak === second.isPeak) return rates;
+  if (first.operation !== second.operation && !second.isTotal) return rates;
+  const { perSecond } = first.perSecond > second.perSecond ? first : second;
+  note(`The analysis uses only the peak rate, ${formatRateOf(perSecond)}.`);
+  return [{ ...first, perSecond }];
 }
 
 /** A rate that equals the total of the component's blocks only restates it. */

@@ -62,7 +62,7 @@ const requests =
 /** A rate of these is a rate of writes. */
 const writtenItems = "(?:message|msg|event|job|order|upload|span|sample|record|log|email)s?";
 const operation = "(reads?|writes?)";
-const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(\s(?:at\s)?peak)?`;
+const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:(\s(?:at\s)?peak)|\s(?:avg|(?:on\s)?average))?`;
 
 function readRate(groups: readonly (string | undefined)[], verb: string | undefined, before: string): Amounts | null {
   const [digits = "", multiple = "", noun = verb, per = "s", perMinute, peak] = groups;
@@ -77,6 +77,7 @@ function readRate(groups: readonly (string | undefined)[], verb: string | undefi
         perSecond,
         ...(noun === undefined && { isTotal: true }),
         ...(isMean && { isMean }),
+        ...(peak && { isPeak: true }),
       },
     ],
   };
@@ -131,6 +132,10 @@ const suffixes: readonly Suffix<Amounts>[] = [
       const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
       return latencyMs === null ? null : { latencyMs, ...(mayBeTtl && { mayBeTtl }) };
     },
+  ),
+  // After a rate, "peak" can belong to either one, but the higher rate is the peak.
+  suffix(String.raw`(?:(peak)|avg|average)(?:\sof)?\s${rate}`, ([peak, ...groups], before) =>
+    readRate(groups.with(5, peak ?? groups[5]), undefined, before),
   ),
   suffix(String.raw`(?:${operation}\s)?${rate}`, ([verb, ...groups], before) => readRate(groups, verb, before)),
   suffix(String.raw`${rate}\s${operation}`, (groups, before) => readRate(groups, groups[6], before)),
