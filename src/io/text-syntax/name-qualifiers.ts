@@ -92,9 +92,10 @@ function variantOf(baseName: string, qualifier: string, namedKind: string | null
   return namedKind === kind ? { kind, preset } : null;
 }
 
-/** A language or a billing mode doesn't change a known type, as in "worker (python)" and "aurora (serverless)". */
+/** A language, platform, or billing mode doesn't change a known type, as in "worker (python)" and "aurora (serverless)". */
 function isDescriptive(baseName: string, qualifier: string, namedKind: string | null): boolean {
   const { kind } = recognizeName(baseName);
+  if (namedKind === "orchestrator" && baseName !== "") return kind !== namedKind;
   if (kind === null || kind === namedKind) return false;
   const isServer = catalog.get(kind)?.role === "server";
   if (namedKind === "service") return namesProduct(baseName) || (kind === "worker" && namesProduct(qualifier));

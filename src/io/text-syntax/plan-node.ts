@@ -18,7 +18,7 @@ import {
 } from "#src/core/inference/names/recognize-name.ts";
 import type { Draft } from "./design-draft.ts";
 import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
-import { findIgnoredQualifier } from "./facts/split-name.ts";
+import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";
 import { namesProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, Warn } from "./parsed-text.ts";
@@ -106,7 +106,14 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
   if (server !== null) return server;
   if (typeText === undefined) return { ...own, isExplicit: false };
   const type = typeInParentheses(name, typeText.text);
-  if (type !== null) {
+  // In "orders db (us-east-1)", the text is a location. As a type, it would turn the database into an empty group.
+  const isLocation =
+    type !== null &&
+    !isGroup &&
+    own.kind !== null &&
+    !kindDirectory.isContainer(own.kind) &&
+    kindDirectory.isContainer(type.kind);
+  if (type !== null && !isLocation) {
     const { presetTitle: title } = type;
     if (name === "" && !component.hasExactId)
       return { name: normalizeSpelling(title ? productName(title) : typeText.text), ...type, isExplicit: true };
@@ -115,7 +122,8 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
     return { name: own.name, ...type, product, isExplicit: true };
   }
   const presetId = suggestPresetId(typeText.text);
-  const suggestion = presetId ?? (findKindByName(typeText.text) === null ? suggestKnownName(typeText.text) : null);
+  const isKnownWord = findKindByName(typeText.text) !== null || deploymentWord.test(typeText.text);
+  const suggestion = presetId ?? (isKnownWord ? null : suggestKnownName(typeText.text));
   if (suggestion !== null) {
     const remedy = { label: `${suggestion}?`, at: typeText.at, replacement: suggestion };
     warn({

@@ -182,7 +182,12 @@ function findUnapplied(label: string): string | undefined {
   const pair = /(?<=\()[a-z][\w ]{0,40}: [^,()]{1,40}/i.exec(label)?.[0];
   const fact = readAmounts(label).amounts.facts?.[0]?.text;
   return (
-    pair ?? findQuantity(label) ?? fact ?? percentage ?? /\b(?:time-?out \d+|retry \d+|on hit)\b/i.exec(label)?.[0]
+    // Inference reads a period, as in "refresh every 30s".
+    pair ??
+    findQuantity(label.replace(/\bevery \d+/i, "")) ??
+    fact ??
+    percentage ??
+    /\b(?:time-?out \d+|retry \d+|on hit)\b/i.exec(label)?.[0]
   );
 }
 

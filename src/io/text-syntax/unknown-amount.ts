@@ -27,7 +27,7 @@ const wordStart = String.raw`(?<![^\s(,~=:])`;
 /** Matches numbers that are measurements. Identifiers such as "shard 1", "gpt-4o", and "route 53" don't match. */
 const measure = new RegExp(
   [
-    String.raw`${wordStart}${number}\s?${unit}(?:\s?\/\s?\p{L}{1,12})?`,
+    String.raw`${wordStart}(?:${number}[km]?[-–])?${number}\s?${unit}(?:\s?\/\s?\p{L}{1,12})?`,
     String.raw`(?:[<>≤≥=$*×]\s?|${wordStart}x)${number}(?:\s?${unit})?(?![\p{L}\d])`,
     // Matches a count: "3 zones", "500 widgets/s", or any number that starts the name.
     String.raw`(?<!${numberedNoun}\s)${wordStart}${number}\s(?:\p{L}{1,20}\s)?\p{L}{1,20}(?:(?<![siu])s(?![\p{L}\d])|\s?\/\s?\p{L}{1,12}|\sper\s\p{L}{1,12})`,
