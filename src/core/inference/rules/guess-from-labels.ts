@@ -64,10 +64,18 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
   const batch = size === null ? 0 : Number(size[1]?.replaceAll(",", "")) * (size[2] === "k" ? 1000 : 1);
   if (batch >= 1 && batch <= 1e9) guess(edge, "batch", batch, "label");
   if (size !== null || isOnMiss || hasAny(edge.label, otherAmounts)) return;
-  const percent = Number(/(?<![\d.])(\d{1,3}(?:\.\d{1,9})?)\s?%/.exec(text)?.[1]);
+  const [, oneIn = "", thousands] =
+    /(?:^|sample )(?:1 (?:in|out of) |1\/)([1-9][\d,]{0,10})(k?)(?: \p{L}+(?<! m|sec|second|minute|min|hour|day)s)?$/u.exec(
+      text,
+    ) ?? [];
+  const percent = oneIn
+    ? 100 / Number(oneIn.replaceAll(",", "")) / (thousands ? 1000 : 1)
+    : Number(/(?<![\d.])(\d{1,3}(?:\.\d{1,9})?|\.\d{1,9})\s?%/.exec(text)?.[1]);
   const times = /(?<![\p{L}\d])(?:[x×]\s?(\d{1,4})|(\d{1,4})[x×])(?![\p{L}\d])/u.exec(text);
   // Matches a fan-out such as "200 followers per post", but not a rate such as "200 posts per second".
-  const fanOut = /(?<![\d.,])(\d{1,4}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)/u.exec(text);
+  const fanOut =
+    /(?<![\d.,])(\d{1,4}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)/u.exec(text) ??
+    /^(\d{1,4}) (?:queries|calls|lookups)$/.exec(text);
   if (fanOut !== null) guess(edge, "calls", Number(fanOut[1]), "label");
   else if (percent <= 100)
     guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", roundToDigits(percent / 100, 12), "label");
