@@ -121,4 +121,24 @@ describe("displayed utilization", () => {
     const risk = fullReportAt(analysis, catalog, 1).risks.find(({ rule }) => rule === "cache.down");
     expect(risk?.impact).toMatch(/to 16,000\sreq\/s, or 16× its capacity/);
   });
+
+  const risksOf = (text: string) => fullReportAt(analyzeSketch(text).analysis, catalog, 1).risks;
+  const table = "api -> dynamodb (500 RCU, 4000 WCU): on miss; meters writes 3000/s -> ingest -> dynamodb";
+
+  it("blames the quota that a cache outage exceeds", () => {
+    const risks = risksOf(`users reads 1500/s -> api -> redis 80% hit rate; ${table}`);
+    expect(risks.find(({ rule }) => rule === "cache.down")?.impact).toContain("3× its capacity for that many reads");
+    expect(risks.flatMap(({ outageUnderLoad }) => outageUnderLoad?.summary ?? [])).toEqual([
+      expect.stringContaining("At 300% of capacity"),
+    ]);
+  });
+
+  it("keeps a cache's capacity when a fix replicates it", () => {
+    const risks = risksOf(`users reads 1500/s -> api -> redis (64 GB memory, 80% hit rate); ${table}`);
+    expect(risks.flatMap(({ fix }) => fix?.edit.nodeSettings?.["redis"] ?? [])).toContainEqual({
+      instances: 2,
+      copies: 2,
+      memoryBytes: 128e9,
+    });
+  });
 });

@@ -172,7 +172,13 @@ export function addRedundancy(context: RemedyContext, node: ResolvedNode): Remed
   const { kind, settings, rawSettings, serving } = node;
   const { units, basis, partitions = 1 } = kind.reliability(rawSettings);
   if (serving === null || kind.isContainer || units > 1 || basis === "service-level") return null;
-  const change = redundantSettings({ role: kind.role, settings, instances: serving.instances, partitions });
+  const change = redundantSettings({
+    role: kind.role,
+    settings,
+    definition: node.node,
+    instances: serving.instances,
+    partitions,
+  });
   if (change === null || (change.type === "instance" && explainFixedInstances(node) !== null)) return null;
   const title = `${redundancyActions[change.type]} ${context.nameOf(node)}`;
   return context.setting(

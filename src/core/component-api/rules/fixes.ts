@@ -1,4 +1,4 @@
-import type { Settings } from "#src/core/design/document.ts";
+import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
@@ -66,7 +66,13 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   const { id, name, settings, metrics } = node;
   if (metrics.units > 1 || metrics.availabilityFrom !== "failures-and-repairs") return noFix;
   const { instances, partitions } = metrics;
-  const change = redundantSettings({ role: node.role, settings, instances: instances ?? 1, partitions });
+  const change = redundantSettings({
+    role: node.role,
+    settings,
+    definition: node.definition,
+    instances: instances ?? 1,
+    partitions,
+  });
   if (change === null) return noFix;
   if (change.type === "instance")
     return node.needsEveryInstance ? noFix : setInstancesFix(node, metrics.instancesRecommended ?? 2);
@@ -78,21 +84,28 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
 export function redundantSettings({
   role,
   settings,
+  definition,
   instances,
   partitions,
-}: Pick<NodeFacts, "role" | "settings"> & { readonly instances: number; readonly partitions: number }): {
+}: Pick<NodeFacts, "role" | "settings" | "definition"> & { readonly instances: number; readonly partitions: number }): {
   readonly type: "replica" | "standby" | "instance";
   readonly settings: Settings;
 } | null {
   // Also replicate the cache, or the new instances would take over some of the keys instead of acting as spares.
   if (role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside")
-    return { type: "replica", settings: replicatedCacheSettings(instances) };
+    return { type: "replica", settings: replicatedCacheSettings(instances, definition) };
   if (settings["standbys"] === 0) return { type: "standby", settings: { standbys: 1 } };
   return partitions > 1 ? null : { type: "instance", settings: { instances: 2 } };
 }
 
-export function replicatedCacheSettings(instances: number): Settings {
-  return { instances: 2 * instances, copies: 2 };
+/** The memory setting is a total, so it must double for the cache to keep its capacity. */
+export function replicatedCacheSettings(instances: number, { settings }: DesignNode): Settings {
+  const memoryBytes = settings?.["memoryBytes"];
+  return {
+    instances: 2 * instances,
+    copies: 2,
+    ...(typeof memoryBytes === "number" && { memoryBytes: 2 * memoryBytes }),
+  };
 }
 
 /** Returns a fix that adds circuit breakers to incoming calls with retries. An open breaker ends a retry storm. */

@@ -285,6 +285,14 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     scope === "instance" && mtbfHours !== null
       ? failureMinutesPerYear(mtbfHours / (component?.metrics.instances ?? 1), (repairMs ?? 0) / 60_000)
       : downtimeMinutes(itemById(report.nodes, target)?.availability ?? 1);
+  // A managed service rejects the excess instead of saturating.
+  const throttled = moreLoaded.find(({ utilizationAfter }) => utilizationAfter > 1);
+  if (overloaded.length === 0 && throttled !== undefined)
+    overloaded.push({
+      id: throttled.node,
+      utilization: throttled.utilizationAfter,
+      arrivalsPerSecond: throttled.arrivalsAfter,
+    });
   const [worst] = overloaded;
   const outage: OutageImpact = {
     unit: scope === "instance" ? "instance" : "component",
@@ -320,7 +328,10 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   const instances = instancesOf(node);
   if (role === "cache" && settings["copies"] === 1)
     return {
-      fix: { ...nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances)), action: "Replicate" },
+      fix: {
+        ...nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances, node.definition)),
+        action: "Replicate",
+      },
     };
   if (scope !== "instance") return redundancyFix(node);
   // Timeouts or a full queue can fail requests at a count that meets the sizing policy.

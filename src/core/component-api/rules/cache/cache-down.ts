@@ -83,7 +83,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
         capacityPerSecond,
         utilizationWithout: demandUtilization,
       },
-      impact: `Load on ${worst.node.name} would rise from ${formatRateOf(worst.node.metrics.demandPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(demandUtilization)} its capacity. ${joinWithAnd(names)} would fail.`,
+      impact: `Load on ${worst.node.name} would rise from ${formatRateOf(worst.node.metrics.demandPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(demandUtilization)} its capacity${worst.node.writesPerSecond > 0 ? " for that many reads" : ""}. ${joinWithAnd(names)} would fail.`,
       detection: `${node.name} hit ratio below ${formatPercent(cache.hitRatio)}, and rising utilization on ${worst.node.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
       prevention: `${hasSpare ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${worst.node.name} for ${formatRateOf(arrivalsPerSecond)}.`,
