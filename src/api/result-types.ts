@@ -135,6 +135,8 @@ export interface Verdict {
     /** Set if timeouts cause most of the errors. `caller` and `callee` are component IDs. */
     readonly timeout?: Readonly<{ caller: string; callee: string; ms: number }>;
   };
+  /** Set if an overload fails requests, and this timeout causes most of those errors. */
+  readonly overloadTimeout?: Readonly<{ caller: string; callee: string; ms: number }>;
   /** How many components get traffic, and the IDs of the others. If `isPartial` is true, `--strict` exits with 1. */
   readonly coverage: Readonly<{ reached: number; total: number; unreached: readonly string[]; isPartial: boolean }>;
   readonly slos: readonly {

@@ -247,3 +247,10 @@ describe("a timeout below every capacity limit", () => {
     expect(lead.detail).toMatch(cause);
   });
 });
+
+it("names the timeout that turns a small overload into a total failure", () => {
+  const caveatOf = (options: string) =>
+    viewsOf(sketchFrom(`users 1350/s -> api -> elasticsearch${options}`)).lead.caveat;
+  expect(caveatOf(": timeout 2s")).toMatch(/^Its queue grows .* API to Elasticsearch time out after 2\ss/);
+  expect(caveatOf("")).not.toContain("time out");
+});

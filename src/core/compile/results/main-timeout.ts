@@ -1,6 +1,7 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
 /** Returns the timeout that fails the most requests of a journey, unless most of its errors have another cause. */
@@ -14,10 +15,17 @@ export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: str
     const { routine = -1, networkMs = 0, proxy } = model.calls[call] ?? {};
     const { attemptsPerSecond = 0, failedPerSecond = 0 } = solution.calls[call] ?? {};
     if (model.routines[routine]?.journey !== index || failedPerSecond === 0) return 0;
-    const { distribution = null, successRatio = 0 } = solution.routines[routine] ?? {};
+    const { distribution, successRatio, failureRatio, backloggedRatio } = required(
+      solution.routines[routine],
+      "routine",
+    );
+    // Behind a growing backlog, every visit is late.
+    const stuckRatio = 1 - successRatio - failureRatio + backloggedRatio;
     const lateFraction =
       proxy?.timeoutRatio ??
-      (distribution === null ? 0 : successRatio * tailProbability(distribution, Math.max(0, timeoutMs - networkMs)));
+      (distribution === null
+        ? stuckRatio
+        : successRatio * tailProbability(distribution, Math.max(0, timeoutMs - networkMs)));
     return Math.min(failedPerSecond, attemptsPerSecond * lateFraction);
   };
 

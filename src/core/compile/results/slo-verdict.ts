@@ -30,8 +30,9 @@ export function sloVerdict(
   const overloaded = lacksCapacity || journeys.some(isStalled);
   const loopEdge = compiled.unboundedLoops[0]?.[0]?.edge.id;
   const collapse = overloaded ? undefined : findCollapse(nodes);
-  const failing = lacksCapacity ? undefined : findFailing(design, journeys, nodes);
-  const timeout = failing && timeoutOf(failing.journey);
+  const worst = findFailing(design, journeys, nodes);
+  const failing = lacksCapacity ? undefined : worst;
+  const timeout = worst && timeoutOf(worst.journey);
   const messages = findUnprocessed(compiled, nodes);
   const passed =
     !overloaded &&
@@ -45,6 +46,7 @@ export function sloVerdict(
     ...(loopEdge !== undefined && { unboundedLoopEdge: loopEdge }),
     ...(collapse && { collapse }),
     ...(failing && { failing: { ...failing, ...(timeout && { timeout }) } }),
+    ...(lacksCapacity && timeout && { overloadTimeout: timeout }),
     ...(messages.length > 0 && { messages }),
     coverage: trafficCoverage(compiled),
     slos,

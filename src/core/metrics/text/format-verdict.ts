@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
-import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
+import type { Coverage, FailingTimeout, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
 import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
@@ -241,7 +241,11 @@ export function formatFailure(design: Design, report: HeadlineReport): string | 
   const symptom = formatSymptom(design, report);
   const timeout = report.verdict.failing?.timeout;
   if (symptom === null || timeout === undefined) return symptom;
-  return `${symptom}. Calls from ${nodeName(design, timeout.caller)} to ${nodeName(design, timeout.callee)} time out after ${formatDurationMs(timeout.ms)}`;
+  return `${symptom}. ${formatTimeout(design, timeout)}`;
+}
+
+export function formatTimeout(design: Design, { caller, callee, ms }: FailingTimeout): string {
+  return `Calls from ${nodeName(design, caller)} to ${nodeName(design, callee)} time out after ${formatDurationMs(ms)}`;
 }
 
 function formatSymptom(design: Design, report: HeadlineReport): string | null {

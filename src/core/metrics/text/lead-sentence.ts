@@ -28,6 +28,7 @@ import {
   formatFailure,
   formatLimitCause,
   formatRateAtLoad,
+  formatTimeout,
   formatVerdict,
   mainOverloadOf,
   mostThrottledOf,
@@ -121,7 +122,9 @@ function failureOf(design: Design, report: HeadlineReport): Answer {
 function overloadAnswer(design: Design, report: HeadlineReport, cause: NodeHeadline): Answer {
   const node = ownerId(cause.id);
   const others = overloadedComponents(report).filter((id) => id !== node);
+  const timeout = report.verdict.overloadTimeout;
   const notes = [
+    timeout && cause.saturated && `Its queue grows until requests fail. ${formatTimeout(design, timeout)}.`,
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
   ];
