@@ -34,3 +34,14 @@ export function presetOf({ name, settings = {} }: DesignNode, kind: ComponentKin
     applied.every((other) => countEqual(other) <= countEqual(preset));
   return maxBy(matching.filter(isPlausible), score) ?? findReleasedPreset(kind, settings)?.preset ?? null;
 }
+
+/** A preset's title can name its capacity mode, so a node in another mode goes by the service's name. */
+export function presetTitleFor(
+  { settings }: DesignNode,
+  kind: ComponentKind,
+  preset: Pick<Preset, "title" | "settings">,
+): string {
+  const mode = kind.resolve(settings)["capacityMode"];
+  const service = mode === kind.resolve(preset.settings)["capacityMode"] ? null : kind.managedService(settings);
+  return service === null ? preset.title : `${service.title}, ${String(mode).replace("-", " ")}`;
+}

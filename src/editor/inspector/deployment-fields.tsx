@@ -2,7 +2,7 @@ import type { JSX } from "react";
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import { hostingsFor } from "#src/core/component-api/deployment/hostings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { presetOf } from "#src/core/component-api/matching-preset.ts";
+import { presetOf, presetTitleFor } from "#src/core/component-api/matching-preset.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import {
@@ -68,7 +68,10 @@ export function ProductField({ node, kind }: FieldProps): JSX.Element | null {
           ...(isCustom ? [custom] : []),
           { value: "", label: "Generic" },
           ...toOptions(products),
-          ...toOptions(services, "Managed services"),
+          ...toOptions(
+            services.map((each) => (each === current ? { ...each, title: presetTitleFor(node, kind, each) } : each)),
+            "Managed services",
+          ),
           ...toOptions(presets, "Presets"),
         ]}
         onChange={choose}
