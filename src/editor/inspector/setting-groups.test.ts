@@ -35,4 +35,6 @@ test("summarizeSettings lists the values that are set, or else the settings", ()
     catalog.get("service")?.form.filter(({ name }) => name === "mttrMinutes" || name === "mtbfHours") ?? [];
   expect(summarizeSettings(fields, { mttrMinutes: 5, instances: 3 })).toBe("Mean time to repair: 5 min");
   expect(summarizeSettings(fields, {})).toBe("Mean time between failures, mean time to repair");
+  const store = catalog.get("key-value-store")?.form ?? [];
+  expect(summarizeSettings(store, { managedService: "dynamodb" })).toBe("Managed service: Amazon DynamoDB");
 });

@@ -139,7 +139,7 @@ export function summarizeSettings(fields: readonly SettingField[], values: Setti
       ? fields.map(({ title }) => inSentence(title))
       : changed.map(({ name, title, unit, choices }) => {
           const choice = choices?.find(({ value }) => value === values[name]);
-          return `${inSentence(title)}: ${choice ? inSentence(choice.title) : formatSetting(values[name], unit)}`;
+          return `${inSentence(title)}: ${choice?.title ?? formatSetting(values[name], unit)}`;
         });
   return capitalize(parts.join(", "));
 }
