@@ -138,7 +138,8 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
       ...newEdges,
     ]);
     const callees = namesOf(calls.map(({ target }) => target).filter((id) => design.nodes.has(id)));
-    const subjects = formatNameList(nodes.length > 0 ? nodes : callees, 2);
+    const named = action ? unique(group.map((fix) => fix.title.slice(action.length + 1))) : nodes;
+    const subjects = formatNameList(named.length > 0 ? named : callees, 2);
     const isNamed = [...nodes, ...callees, ...namesOf(calls.map(({ source }) => source))].some((name) =>
       title.includes(name),
     );

@@ -158,3 +158,8 @@ test("ranks the main cause of downtime, with a method, above a fix that saves fa
   expect(first?.title).toMatch(/survive an outage of Jobs$/);
   expect(first?.benefit).toMatch(/outbox$/);
 });
+
+test("names each provider that gets a fallback", () => {
+  const design = sketchFrom("users 10/s 99.9% availability -> api x3 -> Maps (external) 99%, Rates (external) 99%");
+  expect(topActions(stateOf(design))[0]?.title).toBe("Add a fallback provider for Maps and Rates");
+});
