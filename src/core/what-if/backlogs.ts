@@ -41,7 +41,12 @@ function consumersOf(baseline: Baseline, { compiled, solution }: SettledCascade)
       completed += rate * (solution.routines[compiled.model.calls[call]?.routine ?? -1]?.successRatio ?? 0) * flushed;
     }
     const rates = () =>
-      consumerRates(baseline.analysis, baseline.solution, baseline.analysis.compiled.model.nodeIds.indexOf(id));
+      consumerRates(
+        baseline.analysis,
+        baseline.solution,
+        baseline.analysis.compiled.model.nodeIds.indexOf(id),
+        (callee) => (compiled.state.down.has(callee) && 1 - completed / delivered) || 1,
+      );
     return { node, id, deliveries, usual, delivered, completed, rates };
   });
 }

@@ -102,11 +102,13 @@ export function backlogReportAt(
 /**
  * Returns a consumer's arrival rate and max throughput, or null if it serves no requests. Its dependencies keep serving
  * their other callers, so it can speed up only by their spare capacity.
+ * @param failedFraction The fraction of messages that a node's outage left in the backlog. Each calls that node again.
  */
 export function consumerRates(
   { compiled, loadIndependent }: Analysis,
   solution: Solution,
   node: number,
+  failedFraction: (id: string) => number = () => 1,
 ): (ConsumerRates & Pick<BacklogReport, "limitedBy">) | null {
   const { model, stationOfNode } = compiled;
   const index = stationOfNode[node] ?? -1;
@@ -117,7 +119,8 @@ export function consumerRates(
     const limitedBy = model.nodeIds[model[of][resource]?.node ?? -1];
     if (limitedBy === undefined || (of === "stations" && resource === index)) return [];
     const spare = Math.max(0, spareRates[of](compiled, solution, resource));
-    return { ...rates, limitedBy, capacityPerSecond: rates.arrivalsPerSecond + spare / perMessage };
+    const perQueued = Math.max(perMessage, Math.min(1, perMessage / failedFraction(limitedBy)));
+    return { ...rates, limitedBy, capacityPerSecond: rates.arrivalsPerSecond + spare / perQueued };
   });
   const tighter = limits.filter(({ capacityPerSecond }) => capacityPerSecond < rates.capacityPerSecond * (1 - 1e-9));
   return minBy(tighter, ({ capacityPerSecond }) => capacityPerSecond) ?? rates;
