@@ -68,3 +68,14 @@ test("notes that a plan depends on doubtful traffic", () => {
   const { notes } = planOf("users writes 100/s -> api ~> entries (sqs) -> notifier; entries -> webhook sender", 2);
   expect(notes.find(({ title }) => title === "Warnings")?.text).toMatch(/only some of the events.* The plan depends/);
 });
+
+test("a stream is due for a split when its busiest consumer runs out of partitions", () => {
+  const { steps } = planOf(
+    `users writes 2k/s -> api ~> log (kafka, 24 partitions) -> indexer (worker) x4 2000 rps each
+    log -> loader (worker) x3 1000 rps each`,
+    100,
+  );
+  // 24 instances of Loader handle 24,000 req/s, which is 12× the peak.
+  const split = steps.flatMap(({ change }) => change.moves).find(({ type }) => type === "repartition");
+  expect(split?.neededAtLoad).toBeCloseTo(12 * 0.7);
+});

@@ -6,7 +6,7 @@ import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
 import { isGradual, isRoutine, type Need, type Remedy } from "#src/core/remedies/remedy.ts";
 import { firstRemedy, ruledOutFor } from "#src/core/remedies/remedy-catalog.ts";
 import type { Trial } from "#src/core/remedies/usages.ts";
-import { ascending, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
@@ -97,7 +97,7 @@ export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fi
   };
 }
 
-/** Within a step, a second resize or split only changes the size of the first. Sorts the rest by when they're due. */
+/** Within a step, a second resize or split only changes the size of the earliest. Sorts the rest by when they're due. */
 function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
   const groups = groupBy(applied, ({ remedy: { type, node }, need }) =>
     type === "units" || type === "quota" ? `${need?.resource} ${need?.id}` : `${type} ${node}`,
@@ -105,7 +105,10 @@ function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
   return (
     [...groups.values()]
       .map((group) => {
-        const first = required(group[0], "remedy");
+        const first = required(
+          minBy(group, ({ dueAt }) => dueAt),
+          "remedy",
+        );
         const { type, title } = required(
           maxBy(group.toReversed(), ({ remedy }) => remedy.size ?? 0),
           "remedy",
