@@ -77,7 +77,8 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
         const [busy, options] = [utilization * instances, { target, needsSpare, zones, standbys, isBuffered }];
         const linear = recommendInstances(busy, options);
         if (shares === null && Math.max(linear, instances) > maxRehashed) return linear;
-        return recommendSkewedInstances(busy / skewAt(instances), skewAt, options) ?? linear;
+        const skewed = recommendSkewedInstances(busy / skewAt(instances), skewAt, options);
+        return skewed === null ? linear : Math.min(skewed, Math.max(linear, maxUseful));
       },
     };
   };

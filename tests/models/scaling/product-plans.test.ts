@@ -79,3 +79,9 @@ test("a stream is due for a split when its busiest consumer runs out of partitio
   const split = steps.flatMap(({ change }) => change.moves).find(({ type }) => type === "repartition");
   expect(split?.neededAtLoad).toBeCloseTo(12 * 0.7);
 });
+
+test("a consumer never gets more instances than its stream has partitions", () => {
+  const { steps } = planOf("users writes 2k/s -> api ~> log (kafka, 372 partitions) -> loader x3 1000 rps each", 100);
+  // With fewer than 372, one instance reads two partitions of 538 req/s each.
+  expect(steps.flatMap(({ sizes }) => sizes).findLast(({ node }) => node === "loader")?.to).toBe(372);
+});
