@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
@@ -84,4 +85,13 @@ test("a consumer never gets more instances than its stream has partitions", () =
   const { steps } = planOf("users writes 2k/s -> api ~> log (kafka, 372 partitions) -> loader x3 1000 rps each", 100);
   // With fewer than 372, one instance reads two partitions of 538 req/s each.
   expect(steps.flatMap(({ sizes }) => sizes).findLast(({ node }) => node === "loader")?.to).toBe(372);
+});
+
+test("a growth answer doesn't tell you to scale out a managed balancer or a third party", () => {
+  const { marks } = growthAnswer(planOf("users reads 2k/s -> alb -> api x4 -> partner (external)", 100));
+  expect(Object.fromEntries(marks.map(({ node, label }) => [node, label]))).toMatchObject({
+    alb: "Auto-sized",
+    api: "Scale out",
+    partner: "Confirm limit",
+  });
 });

@@ -74,7 +74,9 @@ function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
     const kind = catalog.get(drawn?.kind ?? "");
     if (!saturates(utilization))
       return { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
-    return drawn && kind && isAutoSized(drawn, kind)
+    if (kind?.role === "external") return { ...mark, role: "affected", label: "Confirm limit" };
+    const isResized = steps.some(({ sizes }) => sizes.some((size) => size.node === node));
+    return (drawn && kind && isAutoSized(drawn, kind)) || (!isResized && stop === null)
       ? { node, utilization: metrics?.planned.utilizations.get(node) ?? null, role: null, label: "Auto-sized" }
       : { ...mark, role: "affected", label: "Scale out" };
   });
