@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { drawOn } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
 import { promptQuestion } from "../questions/prompt-question.ts";
 import { loadInitialDesign } from "../questions/question-designs.ts";
@@ -37,4 +38,28 @@ test("a design without notes reads and writes, until a feature replaces that", (
   const [journey] = unansweredJourneys(design, round, []);
   const answered = journey && setFeatureJourney(design, { journey, round });
   expect(answered?.ok && names(answered.value)).toEqual(["Courier deposits a parcel"]);
+});
+
+const liftNotes = "Requirements\n- Scan a pass at a gate\n- Buy a pass\n- Check lift wait times";
+const lifts = `Users -> API gateway -> Wait time service, Purchase service
+Lift gates 4000/s -> Scan service -> Pass DB
+Scan service -> kafka -> Wait time worker`;
+const senders = (journeys: Iterable<Journey>) => [...journeys].map(({ source }) => source);
+
+test("a feature starts at the client whose services are named for it, and replaces that client's typed rate", () => {
+  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts);
+  const journeys = unansweredJourneys(design, round, []);
+  expect(senders(journeys)).toEqual(["lift-gates", "users", "users"]);
+  const answered = journeys[0] && setFeatureJourney(design, { journey: journeys[0], round });
+  expect(answered?.ok && senders(answered.value.journeys.values())).toEqual(["lift-gates", "users", "users"]);
+});
+
+test.each([
+  ["writes at a peak of 4,000 req/s.", ["lift-gates", "users", "users"]],
+  ["writes at a peak of 4,000 req/s from Users.", ["users", "users"]],
+])("a client that's drawn after the answer “%s” leaves open: %j", (answer, open) => {
+  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts);
+  const text = `“Scan a pass at a gate” ${answer}`;
+  const events = [{ type: "message", text, by: "candidate", atMs: 0, seq: 1 }] as const;
+  expect(senders(unansweredJourneys(design, round, events))).toEqual(open);
 });

@@ -1,15 +1,22 @@
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Command, Design, Journey } from "#src/core/design/document.ts";
+import type { Command, Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { nodeNames } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { isIn } from "../evaluation/node-queries.ts";
 import { defaultClient } from "../questions/prompt-question.ts";
 import { eventsOf, type InterviewEvent } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
 import { listFeatures, quoteNames } from "./features.ts";
+import { clearBest } from "./match-journey.ts";
+import { stemsOf } from "./match-topics.ts";
 import { readEstimates } from "./read-estimates.ts";
 
 /** The peak rate that's suggested if the notes have none, in req/s. */
@@ -20,7 +27,22 @@ const generalIds = ["read", "write"];
 
 export const isGeneral = ({ id }: Journey): boolean => generalIds.includes(id);
 
-const clientOf = ({ nodes }: Design) => [...nodes.values()].find(({ kind }) => kind === "client") ?? defaultClient;
+export const clientsOf = ({ nodes }: Design): DesignNode[] =>
+  [...nodes.values()].filter(({ kind }) => kind === "client");
+
+const clientOf = (design: Design) => clientsOf(design)[0] ?? defaultClient;
+
+const countSharedWords = (text: string, other: string): number =>
+  stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
+
+/** Guesses who sends a feature's requests, from the names of each client and its services. Data is shared, so it says little. */
+function guessSender(design: Design, { name = "", source }: Journey): string {
+  const servicesOf = (id: string) =>
+    callsFrom(design, id).flatMap(({ target }) => (isIn(design, target, "router", "server") ? target : []));
+  const score = ({ id }: DesignNode): number =>
+    countSharedWords(name, nodeNames(design, [...reachableFrom([id], servicesOf)]).join());
+  return clearBest(clientsOf(design), score)?.id ?? source;
+}
 
 /** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
 function featureJourneys(design: Design, round: Round): readonly Journey[] {
@@ -47,12 +69,18 @@ function featureJourneys(design: Design, round: Round): readonly Journey[] {
   );
 }
 
-/** An answer is a message that starts with the journey's name, so both people see it and the question stays answered. */
+/**
+ * An answer is a message that starts with the journey's name, so both people see it and the question stays answered.
+ * If it names no client, the question returns once the diagram suggests another one.
+ */
 export function unansweredJourneys(design: Design, round: Round, events: readonly InterviewEvent[]): Journey[] {
   const messages = eventsOf(events, "message");
-  return featureJourneys(design, round).filter(
-    (journey) => !messages.some(({ text }) => text.startsWith(quoteNames([journey]))),
-  );
+  return featureJourneys(design, round).flatMap((journey) => {
+    const answer = messages.findLast(({ text }) => text.startsWith(quoteNames([journey])))?.text;
+    const source = journey.route ? journey.source : guessSender(design, journey);
+    const isOpen = answer === undefined || (source !== journey.source && answer.endsWith("/s."));
+    return isOpen ? { ...journey, source } : [];
+  });
 }
 
 function withJourneys(design: Design, journeys: readonly Journey[]): Design {
@@ -67,14 +95,16 @@ function withJourneys(design: Design, journeys: readonly Journey[]): Design {
 export const withFeatureJourneys = (design: Design, round: Round, events: readonly InterviewEvent[]): Design =>
   withJourneys(design, unansweredJourneys(design, round, events));
 
-/** Stores an answer, and removes the journeys whose features were reworded or deleted. */
+/** Stores an answer. It replaces a rate that was typed for its client, and the features that were reworded or deleted. */
 export const setFeatureJourney: Command<{ readonly journey: Journey; readonly round: Round }> = (
   design,
   { journey, round },
 ) => {
   const current = featureJourneys(design, round);
-  const outdated = [...design.journeys.values()].filter(
-    ({ id }) => (id.startsWith("feature-") || generalIds.includes(id)) && !findById(current, id),
+  const outdated = [...design.journeys.values()].filter((other) =>
+    other.id.startsWith("feature-") || isGeneral(other)
+      ? !findById(current, other.id)
+      : other.source === journey.source && isGeneralTraffic(other),
   );
   return applyEach(withJourneys(design, [journey]), outdated, removeJourney);
 };

@@ -2,13 +2,20 @@ import { type ReactElement, useState } from "react";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { hasOwnJourneys } from "#src/features/interview/model/questions/question.ts";
 import { quoteNames } from "#src/features/interview/model/steps/features.ts";
-import { isGeneral, setFeatureJourney, unansweredJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
+import {
+  clientsOf,
+  isGeneral,
+  setFeatureJourney,
+  unansweredJourneys,
+} from "#src/features/interview/model/steps/own-journeys.ts";
 import { readValue } from "#src/features/interview/model/steps/read-estimates.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview } from "../interview-context.ts";
@@ -25,12 +32,15 @@ function NextQuestion(): ReactElement | null {
   const [journey] = unansweredJourneys(design, round, recording.events);
   // Until the candidate draws, they can still list features.
   if (!journey || (isGeneral(journey) && design.edges.size === 0)) return null;
-  return <JourneyQuestion key={`${journey.id} ${journey.ratePerSecond}`} journey={journey} />;
+  return <JourneyQuestion key={`${journey.id} ${journey.source} ${journey.ratePerSecond}`} journey={journey} />;
 }
 
 function JourneyQuestion({ journey }: { readonly journey: Journey }): ReactElement {
   const { log, round } = useInterview();
   const session = useSessionCommands();
+  const design = useDesign();
+  const clients = clientsOf(design).map(({ id }) => ({ value: id, label: nodeName(design, id) }));
+  const [source, setSource] = useState(journey.source);
   const [rateText, setRateText] = useState(String(Number((journey.ratePerSecond ?? 0).toPrecision(4))));
   const ratePerSecond = readValue(rateText, "per second");
   const say = (text: string): void => log.add({ type: "message", text: `${quoteNames([journey])} ${text}.` });
@@ -38,13 +48,15 @@ function JourneyQuestion({ journey }: { readonly journey: Journey }): ReactEleme
   function answer(operation = journey.operation ?? "read"): void {
     if (!ratePerSecond) return;
     // A route that was confirmed for a read would keep sending writes to the cache.
-    const kept = operation === journey.operation ? journey : omit(journey, "route");
-    session.run("Set journey", setFeatureJourney, { journey: { ...kept, operation, ratePerSecond }, round });
-    say(`${operation}s at a peak of ${formatRateOf(ratePerSecond)}`);
+    const kept = operation === journey.operation && source === journey.source ? journey : omit(journey, "route");
+    session.run("Set journey", setFeatureJourney, { journey: { ...kept, source, operation, ratePerSecond }, round });
+    say(
+      `${operation}s at a peak of ${formatRateOf(ratePerSecond)}${clients.length > 1 ? ` from ${nodeName(design, source)}` : ""}`,
+    );
   }
 
   function leaveOut(): void {
-    if (session.getDesign().journeys.has(journey.id)) session.run("Delete journey", removeJourney, journey);
+    if (design.journeys.has(journey.id)) session.run("Delete journey", removeJourney, journey);
     say("isn't a request");
   }
 
@@ -62,6 +74,7 @@ function JourneyQuestion({ journey }: { readonly journey: Journey }): ReactEleme
         error={ratePerSecond ? undefined : "Enter a rate, such as 500 or 2M/day * 3."}
         onCommit={setRateText}
       />
+      {clients.length > 1 && <SelectField label="Sent by" value={source} options={clients} onChange={setSource} />}
       <Replies>
         {isGeneral(journey) ? (
           <Button onClick={() => answer()}>Use this rate</Button>
