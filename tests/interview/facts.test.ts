@@ -63,6 +63,14 @@ test.each(sampleOf(withValues, 7))("the reference and the textbook sketch of $id
   );
 });
 
+test("gives the other channels the notifications that don't use SMS", async () => {
+  const { report } = await analyze(await questionOf("notifications"));
+  const shareOf = (id: string) => (itemById(report.nodes, id)?.demandPerSecond ?? 0) / ((3 * 1e8) / 86_400);
+  expect(["throttled-sms-worker", "push-worker", "email-worker"].map(shareOf)).toEqual(
+    [0.1, 0.45, 0.45].map((share) => expect.closeTo(share, 2)),
+  );
+});
+
 test("sends the given share of traffic to a provider if the sketch doesn't divide it", async () => {
   const analyzed = await analyze(await questionOf("notifications"));
   const [provider] = matchNodes(analyzed, ["@sms-provider"]);

@@ -6,9 +6,11 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Question } from "../../questions/question.ts";
 import type { SketchFacts } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";
+import { isIn } from "../node-queries.ts";
 import { type AssumedDesign, withValues } from "./assume-settings.ts";
 import { offeredLoads } from "./size-components.ts";
 
@@ -46,7 +48,19 @@ function withFactValues(node: DesignNode, values: Settings): DesignNode {
 /** A sketch rarely says how traffic is divided, so the calls to the node are scaled down to the given rate. */
 function withMaxRate(design: Design, id: string, maxPerSecond: number): Design {
   const factor = Math.min(1, maxPerSecond / (offeredLoads(design).get(id)?.perSecond || maxPerSecond || 1));
-  return scaleCalls(design, edgesTo(design, id), factor);
+  const branch = isIn(design, id, "external") ? findSplitTo(design, id) : undefined;
+  if (branch === undefined) return scaleCalls(design, edgesTo(design, id), factor);
+  // The other channels get the requests that this one doesn't.
+  const others = edgesFrom(design, branch.source).filter((edge) => edge !== branch && isSplit(edge));
+  return scaleCalls(scaleCalls(design, [branch], factor), others, 1 + (1 - factor) / others.length);
+}
+
+const isSplit = ({ guessed }: DesignEdge): boolean => guessed?.["calls"] === "split";
+
+/** Returns the branch of a guessed even split that all of the node's requests take. */
+function findSplitTo(design: Design, id: string): DesignEdge | undefined {
+  const onlyCallTo = (node: string) => edgesTo(design, node).filter((_, __, all) => all.length === 1);
+  return [...reachableFrom(onlyCallTo(id), ({ source }) => onlyCallTo(source))].find(isSplit);
 }
 
 function scaleCalls(design: Design, edges: readonly DesignEdge[], factor: number): Design {
