@@ -250,6 +250,25 @@ test("a fix waits for confirmed routes, and revealed metrics use the sized desig
   expect(recovery()).toMatch(/^recovered after 1 min 4\d s$/);
 });
 
+test("a fix counts if the failure ends while the fix is being checked", async () => {
+  const { add, logged, session, draw, confirm, answerUntil } = startDeepDives(branching);
+  await confirm();
+  await answerUntil("forecast on-tv");
+  add({ type: "lead", isLed: true });
+  const { call } = engine;
+  vi.spyOn(engine, "call").mockImplementationOnce(async (name, request) => {
+    add({ type: "over", ball: "on-tv" });
+    return call(name, request);
+  });
+  draw("api x400 -> memcached x40\nredis x40");
+  session.run("Add", joinRoute, { journeyId: "redirect", edgeId: "api-to-memcached" });
+  await seconds(1);
+  expect(logged().round.curveballs.get("on-tv")).toMatchObject({
+    endedAtMs: expect.any(Number),
+    recoveredAtMs: expect.any(Number),
+  });
+});
+
 test("a curveball's new requirement survives undo and a later question about it", () => {
   const { add, session, state } = startPractice();
   for (const ball of shortLinks.question.curveBalls.filter(({ id }) => id === "no-stale"))

@@ -73,7 +73,7 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
   };
 }
 
-/** Records when the design first survives the active curveball. Returns cleanup functions. */
+/** Records when the design first survives a curveball. Returns cleanup functions. */
 function watchRecovery(
   session: Session,
   log: InterviewLog,
@@ -87,14 +87,10 @@ function watchRecovery(
     }),
     evaluator.store.subscribe(({ evaluation, isFresh }) => {
       const { recording, round } = log.store.getState();
-      const thrown = findActiveCurveball(round);
-      if (!isFresh || thrown === null || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
-      if (
-        evaluation?.curveball?.id !== thrown.curveball.id ||
-        evaluation.curveball.holds !== true ||
-        !canWrite(session) ||
-        listPaths(recording, session.store.getState().design, round).some(needsConfirmation)
-      )
+      // The curveball can end while the repair is being checked.
+      const thrown = evaluation?.curveball?.holds && round.curveballs.get(evaluation.curveball.id);
+      if (!isFresh || !thrown || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
+      if (!canWrite(session) || listPaths(recording, session.store.getState().design, round).some(needsConfirmation))
         return;
       flush();
       const edits = eventsOf(log.store.getState().recording.events, "design");

@@ -11,7 +11,7 @@ import { impacts } from "#src/features/interview/model/questions/curveball-schem
 import { isCorrectAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import { evaluationRequest } from "#src/features/interview/state/live-evaluator.ts";
-import { useConsole, useInterview } from "../interview-context.ts";
+import { useConsole, useEvaluation, useInterview } from "../interview-context.ts";
 import { useLoaded } from "../use-loaded.ts";
 import styles from "./console.module.css";
 import { ConsoleButton } from "./console-button.tsx";
@@ -73,11 +73,12 @@ function Failure({ prepared }: { readonly prepared: PreparedCurveball }): ReactE
 export function ActiveFailure(): ReactElement | null {
   const { round } = useInterview();
   const { send } = useConsole();
+  const { isFresh } = useEvaluation();
   const thrown = findActiveCurveball(round);
   if (thrown === null) return null;
   return (
     <div className={styles["offer"]}>
-      <small>Active failure: {formatRecovery(thrown)}</small>
+      <small>Active failure: {isFresh ? formatRecovery(thrown) : "checking…"}</small>
       <ConsoleButton onClick={() => send({ type: "over", ball: thrown.curveball.id })}>End failure</ConsoleButton>
     </div>
   );
