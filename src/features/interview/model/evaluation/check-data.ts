@@ -97,10 +97,13 @@ export function checkData(
       return offRouteFailure(analyzed, unrouted.target, producer?.journey);
     const read = consumer.nodes.filter((node) => isHolder(node) && !isIn(drawn, node, "broker"));
     const sources = producer === undefined && role === undefined ? [] : [...copies].filter(isHolder);
-    const where =
+    const held =
       sources.length === 0 ? `nothing gives it the ${name}` : `the ${name} are in ${namesOf(drawn, sources)}`;
+    // If the journey reads the right store, only the write from the stage is missing.
+    const isUnwritten = fed.length > 0 && read.some((node) => role !== undefined && homes.includes(node));
+    const where = isUnwritten ? `nothing sends it the ${name} from ${namesOf(drawn, fed)}` : held;
     return failure(
-      [...consumer.nodes, ...sources, journey, ...(producer ? [producer.journey] : [])],
+      [...consumer.nodes, ...(isUnwritten ? fed : sources), journey, ...(producer ? [producer.journey] : [])],
       `${reader} reads ${read.length === 0 ? "no data store" : `only ${namesOf(drawn, read)}`}, and ${where}`,
       read[0] === undefined
         ? `Continue the route of ${reader} to a component that has the ${name}.`
