@@ -110,6 +110,14 @@ test("the AI review has every route, omits private notes, and keeps the candidat
   expect(text.replace(/^(`{3,})text\n.*?\1/gms, "")).not.toContain("Say staff");
 });
 
+test("the AI review's routes omit the calls that their journey never reaches", async () => {
+  const recording = await answerPrompt(["Book a room"], "Users -> api -> postgres\nreport job -> s3");
+  const [, route] =
+    /journey Book a room(.*?)\}/s.exec(writeAiReview({ recording, analysis: analyzeRecording(recording) })) ?? [];
+  expect(route).toContain("API -> PostgreSQL");
+  expect(route).not.toContain("S3");
+});
+
 test("a topic without a fact leaves the choice to the candidate", async () => {
   const recording = appendSteps(await answerPrompt([], "Users -> api"), { type: "topic", topic: "load" });
   expect(transcriptOf(recording).at(-1)?.text).toContain("up to you");

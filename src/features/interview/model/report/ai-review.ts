@@ -1,8 +1,5 @@
-import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withListedCalls } from "#src/core/design/route.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
 import { type Blocks, list, table, text, titled } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
@@ -68,7 +65,7 @@ export function writeAiReview(request: Pick<ReportRequest, "recording" | "analys
       ...titled(2, "Checklist for the entities and the API", list([...entityChecklist, ...apiChecklist])),
     ]),
     fenced("Candidate's diagram", writeTextSyntax({ ...diagram, annotations: new Map() }, { isBrief: true })),
-    "`->` is a sync call, `~>` is async, `=>` is replication, and each `journey` block is one request's route.\n",
+    "`->` is a call, which is async at a queue and replicates to a replica. `~>` is async, and `=>` is replication. Each `journey` block is one request's route.\n",
     fenced("Candidate's answers", markdown([...answers, ...titled(2, "Component rationales", list(rationales))])),
     fenced("Computed results", markdown([...summaryBlocks(summary), ...evidenceBlocks(summary)])),
   ].join("\n");
@@ -76,11 +73,5 @@ export function writeAiReview(request: Pick<ReportRequest, "recording" | "analys
 
 /** The text syntax omits a route that inference would find again, but a reader can't infer it. */
 function withEveryRoute(design: Design): Design {
-  const callers = unique([...design.edges.values()].map(({ source }) => source));
-  return mapJourneys(design, (journey) =>
-    callers.reduce(
-      (listed, id) => withListedCalls(listed, id, journeyCallsOf(design, catalog, journey.id, id)),
-      journey,
-    ),
-  );
+  return mapJourneys(design, (journey) => ({ ...journey, route: wholeRouteOf(design, journey.id) }));
 }
