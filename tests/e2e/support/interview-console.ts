@@ -2,7 +2,7 @@ import type { Locator, Page } from "@playwright/test";
 import { region } from "./interview.ts";
 import { expect } from "./test.ts";
 
-export const privateArea = (interviewer: Page): Locator => region(interviewer, "Only you see this");
+export const privateArea = (interviewer: Page): Locator => region(interviewer, "Only interviewers see this");
 
 export const openPrivateTab = (interviewer: Page, name: string): Promise<void> =>
   privateArea(interviewer).getByRole("tab", { name }).press("Enter");

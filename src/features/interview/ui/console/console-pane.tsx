@@ -72,9 +72,9 @@ function PrivateArea({ phase }: { readonly phase: MainPhase }): ReactElement {
   const latest = [...useInterview().round.questions.values()].at(-1)?.asked;
   const [tab, setTab] = useState<string>();
   return (
-    <section className={styles["private"]} aria-label="Only you see this" tabIndex={-1}>
+    <section className={styles["private"]} aria-label="Only interviewers see this" tabIndex={-1}>
       <h2>
-        <Lock size={13} /> Only you see this
+        <Lock size={13} /> Only interviewers see this
       </h2>
       <div className={styles["suggestion"]} aria-live="polite">
         <SuggestedFact />
