@@ -119,6 +119,27 @@ describe("shards as instances of one component", () => {
 });
 
 describe("hash ring balance", () => {
+  it.each(["consistent-hash-ring", "shard-router"])("skews separately drawn targets of a %s like instances", (kind) => {
+    const drawn = sharded({ virtualNodes: 1 }, 4, kind);
+    const combined: DesignText = {
+      ...drawn,
+      nodes: [...drawn.nodes.slice(0, 2), ["db", "shard", serves(1, 1, { instances: 4 })]],
+      edges: [
+        ["client", "router"],
+        ["router", "db"],
+      ],
+    };
+    expect(rates(drawn, 4)[0]).toBeGreaterThan(2 * 250);
+    expect(reportOf(drawn).report.maxLoad).toBeCloseTo(present(reportOf(combined).report.maxLoad), 8);
+  });
+
+  it("ignores virtual nodes if a weight is set or the policy isn't hash", () => {
+    const ring = (settings: object, weights?: number[]) =>
+      rates(sharded({ virtualNodes: 1, ...settings }, 2, "consistent-hash-ring", weights), 2).map(Math.round);
+    expect(ring({}, [1, 3])).toEqual([250, 750]);
+    expect(ring({ policy: "random" })).toEqual([500, 500]);
+  });
+
   // With n nodes of v virtual nodes each, a node's fraction of the ring is Beta(v, (n − 1)v). The expected ratios come
   // from sampling that distribution.
   it.each([

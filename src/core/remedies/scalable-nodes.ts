@@ -22,7 +22,7 @@ export interface FixedNode {
 }
 
 export const hotShardAdvice =
-  "More instances don't help a hot shard, because its keys stay together. Choose a shard key with more distinct values, cache or salt the hot keys, or serve reads from replicas.";
+  "More instances don't help a hot shard, because its keys stay together. Choose a shard key with more distinct values, add virtual nodes to a hash ring, cache or salt the hot keys, or serve reads from replicas.";
 
 /** Returns the highest value that a node's setting accepts. */
 export function maximumOf({ kind }: ResolvedNode, setting: string): number {

@@ -12,6 +12,7 @@ import { withCopyGroups } from "./copies.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { poolerConnections } from "./pooler-stations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { withRingWeights } from "./routing-fractions.ts";
 
 /** Applies defaults and inferred settings to one node's outgoing edges, which must be in file order. */
 export function resolveEdgesOf(
@@ -63,7 +64,7 @@ export function resolveEdgesOf(
       circuitBreaker: breakerOf(settings, source),
     };
   });
-  return withCopyGroups(resolved);
+  return withCopyGroups(withRingWeights(source, resolved));
 }
 
 type CallEnd = Pick<ResolvedNode, "kind" | "expectations">;

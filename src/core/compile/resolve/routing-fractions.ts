@@ -5,6 +5,7 @@ import { upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-g
 import type { RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";
 import { bisect } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import { outgoingEdges, type ResolvedDesign, type ResolvedEdge, type ResolvedNode } from "./resolved-design.ts";
 
 /**
@@ -24,6 +25,27 @@ export function routingFractions(
   }
   const total = sumBy(targets, (edge) => edge.weight);
   return targets.map(({ weight }) => (total > 0 ? weight / total : 1 / targets.length));
+}
+
+/**
+ * Weights a hash router's edges by their targets' fractions of the ring, if it sets `virtualNodes` and no edge sets a
+ * weight. As weights, the fractions keep their proportions after a target fails.
+ */
+export function withRingWeights(router: ResolvedNode, edges: readonly ResolvedEdge[]): readonly ResolvedEdge[] {
+  const virtualNodes = router.node.settings?.["virtualNodes"];
+  if (typeof virtualNodes !== "number" || router.kind.routing(router.rawSettings) !== "hash") return edges;
+  const routed = edges.filter(isRouted);
+  if (routed.some(({ edge }) => edgeSettingsOf(edge).weight !== undefined)) return edges;
+  const targets = [...new Set(routed.map(({ primary }) => primary))];
+  const fractions = hashRingFractions(targets.length, virtualNodes);
+  return edges.map((edge) =>
+    isRouted(edge) ? { ...edge, weight: required(fractions[targets.indexOf(edge.primary)], "ring fraction") } : edge,
+  );
+}
+
+/** Whether a router can pick this edge for a request, unlike a check, a fallback, or a side call. */
+export function isRouted({ mode, condition, isAdmissionCheck }: ResolvedEdge): boolean {
+  return mode === "synchronous" && condition !== "fallback" && !isAdmissionCheck;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { routeReads } from "./replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
-import { routingFractions } from "./routing-fractions.ts";
+import { isRouted, routingFractions } from "./routing-fractions.ts";
 
 /** A router's edges to one shard's primary, replicas, or both. */
 export interface ShardConnections {
@@ -15,9 +15,7 @@ export interface ShardConnections {
  * another's keys. Returns null if the router doesn't route to data stores by key.
  */
 export function shardsBehind(edges: readonly ResolvedEdge[]): readonly ShardConnections[] | null {
-  const routed = edges.filter(
-    ({ mode, condition, isAdmissionCheck }) => mode === "synchronous" && condition !== "fallback" && !isAdmissionCheck,
-  );
+  const routed = edges.filter(isRouted);
   const router = routed[0]?.source;
   // A pooler stands for the database behind it.
   const isShard = ({ primary }: ResolvedEdge) => primary.kind.role === "store" || "pooling" in primary.expectations;
