@@ -151,6 +151,20 @@ export const reviewRuleCases: Readonly<Record<string, RuleCase>> = {
     "relational-database",
     { stores: 2, sparePerSecond: 800 },
   ),
+  "structure.shared-volume": ruleCase(
+    (volumes: number) =>
+      designFromCalls(
+        [
+          ["a", "service", { instances: 3 }],
+          ["b", "worker", { instances: 1 }],
+          ["disk", "block-storage", { instances: volumes }],
+        ],
+        "client>a a>b a>disk b>disk",
+      ),
+    1,
+    4,
+    { instances: 4, volumes: 1 },
+  ),
   "structure.dual-write": ruleCase(
     (calls: string) =>
       designFromCalls(

@@ -1,12 +1,13 @@
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { allRequestsOf, edgeFix, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, edgeFix, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { descending, maxBy } from "#src/core/util/collections.ts";
+import { descending, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
-import { nodeRule } from "../evaluation/structural-rule.ts";
+import { hazardRule, nodeRule } from "../evaluation/structural-rule.ts";
 
 /** As a rule of thumb, a batch API isn't worthwhile below this call count or this fraction of a journey's latency. */
 const minSequentialCalls = 5;
@@ -113,6 +114,28 @@ export const sharedDisk = nodeRule({
       detection: `${busiest.from.name} responds slowly while its CPU is idle.`,
       response: "Pause nonurgent work, such as imports, backups, and copy jobs.",
       prevention: `Give ${busiest.from.name} dedicated disks.`,
+    };
+  },
+});
+
+/** More server instances use a block storage component than it has volumes. */
+export const sharedVolume = hazardRule({
+  id: "structure.shared-volume",
+  source: "Amazon EC2 API reference: MultiAttachEnabled; Microsoft Learn, Share an Azure managed disk.",
+  check(node) {
+    if (node.kind !== "block-storage") return null;
+    const servers = [...new Set(node.callers.map(({ from }) => from))].filter(({ role }) => role === "server");
+    const instances = sumBy(servers, instancesOf);
+    if (instances <= instancesOf(node)) return null;
+    return {
+      nodes: servers,
+      minSeverity: "medium",
+      title: `${formatCount(instances)} instances of ${listNames(servers)} share ${node.name}`,
+      evidence: { instances, volumes: instancesOf(node) },
+      impact:
+        "A block volume normally attaches to one machine. Sharing it takes multi-attach and a cluster file system, or concurrent writes corrupt it. Amazon EBS allows that only for io1 and io2 volumes, with up to 16 instances in one zone.",
+      detection: "New instances can't attach the volume.",
+      prevention: "Keep shared files in file or object storage, or give each instance its own volume.",
     };
   },
 });

@@ -6,7 +6,7 @@ import { changeStreamRule } from "./change-stream-rule.ts";
 import { evenQuorum, idleConsumers, pushOverload, slowLeaderFailover, unjustified } from "./cluster-rules.ts";
 import { consistencyMismatch, weakQuorum } from "./consistency-rules.ts";
 import { repeatedSideEffect, retriedWrite, stalledConsumer } from "./consumer-rules.ts";
-import { sequentialCalls, sharedDisk } from "./contention-rules.ts";
+import { sequentialCalls, sharedDisk, sharedVolume } from "./contention-rules.ts";
 import { blockingNotification, partialWrite, requiredFanOut } from "./coupling-rules.ts";
 import { duplicateChargeRule } from "./duplicate-charge-rule.ts";
 import { edgeRules } from "./edge-rules.ts";
@@ -104,6 +104,7 @@ export const structuralRules: readonly StructuralRule[] = [
   lockOrder,
   sequentialCalls,
   sharedDisk,
+  sharedVolume,
   privateIngress,
   missingEgress,
   skippedTier,
