@@ -129,3 +129,11 @@ it.each([
   expect(rules).toContain("external.slow");
   expect(rules[0]).toBe(rule);
 });
+
+it.each([
+  ["api -> rate limiter, postgres", false],
+  ["api -> rate limiter -> crm (external)", true],
+])("counts a limiter that a service calls only if it forwards nothing: %s", (text, isUnlimited) => {
+  const { risks } = analyze(`users 50/s -> ${text}`).report;
+  expect(risks.some(({ rule }) => rule === "structure.no-rate-limit")).toBe(isUnlimited);
+});

@@ -231,13 +231,16 @@ export const noRateLimit: StructuralRule = {
   },
 };
 
+/** A limiter that forwards nothing only decides whether its caller admits a request. */
+const isLimitCheck = ({ to }: CallFacts): boolean => to.kind === "rate-limiter" && to.callees.length === 0;
+
 /** Returns the first services that a client can reach without passing through a rate limit. */
 function unlimitedEntries(client: NodeFacts): readonly NodeFacts[] {
   const visited = new Set([client]);
   const entries: NodeFacts[] = [];
   for (const node of visited) {
     for (const { to, callsPerSecond } of node.callees) {
-      if (callsPerSecond === 0 || to.metrics.rateLimit !== null) continue;
+      if (callsPerSecond === 0 || to.metrics.rateLimit !== null || to.callees.some(isLimitCheck)) continue;
       if (to.role === "router" || to.role === "cache") visited.add(to);
       else if (to.role === "server" && !entries.includes(to)) entries.push(to);
     }
