@@ -5,7 +5,7 @@ test("templates can be filtered by text, tag, and group, and opened by keyboard"
   await page.goto("/#/templates");
   const cards = page.getByRole("main").getByRole("listitem");
   const search = page.getByRole("searchbox", { name: "Search templates" });
-  await expect(cards).toHaveCount(73);
+  await expect(cards).toHaveCount(74);
 
   await test.step("thumbnails are prebuilt with logos, and load when they come into view", async () => {
     const first = cards.first().locator("img");
@@ -26,7 +26,7 @@ test("templates can be filtered by text, tag, and group, and opened by keyboard"
   await page.keyboard.type("no such system");
   await expect(page.getByText("No templates match “no such system”")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(cards).toHaveCount(73);
+  await expect(cards).toHaveCount(74);
 
   await cards
     .filter({ hasText: "Order processing with a saga" })

@@ -25,6 +25,9 @@ test.each<[string, Record<string, number>]>([
   ["blog-stream", { index: 300 + 100 }],
   ["notifications", { preferences: 0.05 * 3482, "delivery-status": 3482 + 200 }],
   ["payment-on-ramp", { recent: 1000 + 100, fraud: 100, primary: 100 + 5 }],
+  ["crypto-wallet", { limiter: 1000 + 5, withdrawals: 5 + 0.1 }],
+  ["service-discovery", { registry: 500 + 0.05 * 10_000 + 100 }],
+  ["distributed-configuration", { store: 500 + 0.1 * 10_000 + 11 }],
   ["self-healing", { leader: 3 / 5 + 1 + 0.01 }],
   ["timeline-fan-out", { timelines: 500 * 100 + 5000, posts: 500 + 5000 * 100 }],
   ["dns-resolution", { resolver: 2000, authoritative: 200, "top-level": 20, root: 2 }],
@@ -48,6 +51,7 @@ test.each<[string, string, Record<string, number>]>([
   ["local-disks", "server-lost", { "local-download": 1 / 3, "shared-download": 1 }],
   ["rate-limiter", "counters-down", { "premium-call": 0 }],
   ["bank-fraud", "graph-down", { balance: 1, transfer: 0 }],
+  ["crypto-wallet", "chain-down", { balance: 1, withdraw: 1, deposit: 0 }],
   ["two-phase-commit", "journal-down", { transfer: 0 }],
 ])("%s with the scenario %s has the success rates that it claims", async (id, scenario, successRates) => {
   const { journeys } = await analyzeTemplate(id, scenario);
@@ -63,6 +67,16 @@ test.each([
 ])("the redundant components of %s have a common-cause failure", async (id, copies) => {
   const { outages } = await analyzeTemplate(id);
   expect(outages.cutSets.map((set) => set.copies?.[0]?.nodes)).toContainEqual(copies);
+});
+
+test.each([
+  ["service-discovery", "resolve"],
+  ["distributed-configuration", "latest"],
+  ["lock-service", "check"],
+  ["crypto-wallet", "balance"],
+])("%s serves the journey %s with strong consistency", async (id, journey) => {
+  const { data } = await analyzeTemplate(id);
+  expect(byId(data.journeys, journey)).toMatchObject({ consistency: "strong", offered: "strong" });
 });
 
 test("without its cache, each shard of url-shortener gets 9,550 req/s but can serve 5,600", async () => {
@@ -94,13 +108,17 @@ test("a GPU server generates the 623.4 tokens/s that NVIDIA measured for 25 conc
   expect(gpus?.offeredUtilization).toBeCloseTo(1.28, 2);
 });
 
-test.each(["three-tier-vpc", "payment-on-ramp", "high-traffic-web", "primary-replicas", "disaster-recovery"])(
-  "the synchronous standby in %s loses no writes",
-  async (id) => {
-    const { nodes } = await templateDesign(id);
-    const synchronousStores = (await analyzeTemplate(id)).data.stores.filter(({ node }) =>
-      /synchronous standby/.test(nodes.get(node)?.reason ?? ""),
-    );
-    expect(synchronousStores.map(({ oneLost }) => oneLost.lostWrites)).toEqual([0]);
-  },
-);
+test.each([
+  "three-tier-vpc",
+  "payment-on-ramp",
+  "crypto-wallet",
+  "high-traffic-web",
+  "primary-replicas",
+  "disaster-recovery",
+])("the synchronous standby in %s loses no writes", async (id) => {
+  const { nodes } = await templateDesign(id);
+  const synchronousStores = (await analyzeTemplate(id)).data.stores.filter(({ node }) =>
+    /synchronous standby/.test(nodes.get(node)?.reason ?? ""),
+  );
+  expect(synchronousStores.map(({ oneLost }) => oneLost.lostWrites)).toEqual([0]);
+});

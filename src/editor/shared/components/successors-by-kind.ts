@@ -1,5 +1,5 @@
 /**
- * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from 724 template edges
+ * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from 738 template edges
  * by `src/editor/shared/components/successors-by-kind.test.ts`.
  */
 export const successorsByKind: Readonly<Record<string, string>> = {
@@ -30,7 +30,7 @@ export const successorsByKind: Readonly<Record<string, string>> = {
   "pub-sub": "worker websocket-gateway queue",
   queue: "worker dead-letter-queue",
   "rate-limiter": "key-value-store service pub-sub",
-  "relational-database": "read-replica stream worker configuration-store object-storage",
+  "relational-database": "read-replica stream worker object-storage configuration-store queue",
   "reverse-proxy": "object-storage service configuration-store key-value-store log-pipeline monitoring",
   "saga-orchestrator": "service",
   service: "relational-database cache key-value-store service queue stream",
@@ -39,9 +39,9 @@ export const successorsByKind: Readonly<Record<string, string>> = {
   "shard-router": "shard read-replica search-index lock-service",
   stream: "worker stream-processor websocket-gateway",
   "stream-processor": "object-storage key-value-store worker time-series-database wide-column-store",
-  "task-scheduler": "queue data-warehouse key-value-store lock-service object-storage relational-database",
+  "task-scheduler": "service external-api queue data-warehouse key-value-store lock-service",
   "two-phase-commit": "relational-database",
   "websocket-gateway": "service cache consensus-store",
   "wide-column-store": "stream",
-  worker: "key-value-store relational-database notification-provider object-storage dead-letter-queue external-api",
+  worker: "key-value-store relational-database notification-provider external-api object-storage dead-letter-queue",
 };
