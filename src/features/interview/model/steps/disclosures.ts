@@ -78,7 +78,7 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
     }),
   );
   if (hasOwnJourneys(recording.question)) {
-    const apply = (design: Design) => withFeatureJourneys(design, round, recording.events);
+    const apply = (design: Design) => withFeatureJourneys(design, round, recording.events, recording.question.asks);
     if (!isInScope(round) || spec.edges.size > 0) all.push({ cause: "journeys", label: "Added the journeys", apply });
   } else if (!isInScope(round) && hasRates(spec)) {
     all.push({

@@ -63,3 +63,12 @@ test.each([
   const events = [{ type: "message", text, by: "candidate", atMs: 0, seq: 1 }] as const;
   expect(senders(unansweredJourneys(design, round, events))).toEqual(open);
 });
+
+test("a feature takes the rate that the prompt gives for it, unless the notes estimate it", () => {
+  const prompt =
+    "Design passes for 300 resorts. Gates scan 4,000 passes per second at peak and must open within 300 ms. Skiers buy 200 passes per second and check lift wait times 10k times per second.";
+  const rates = (text: string) =>
+    unansweredJourneys(withText(blank, text), round, [], prompt).map(({ ratePerSecond }) => ratePerSecond);
+  expect(rates(liftNotes)).toEqual([4000, 200, 10_000]);
+  expect(rates(`${liftNotes}\nEstimates\nBuys: 50/s`)).toEqual([4000, 50, 10_000]);
+});

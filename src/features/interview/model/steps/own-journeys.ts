@@ -17,7 +17,7 @@ import type { Round } from "../round/interview-round.ts";
 import { listFeatures, quoteNames } from "./features.ts";
 import { clearBest } from "./match-journey.ts";
 import { stemsOf } from "./match-topics.ts";
-import { readEstimates } from "./read-estimates.ts";
+import { readEstimates, readValue } from "./read-estimates.ts";
 
 /** The peak rate that's suggested if the notes have none, in req/s. */
 const suggestedRate = 100;
@@ -32,7 +32,7 @@ export const clientsOf = ({ nodes }: Design): DesignNode[] =>
 
 const clientOf = (design: Design) => clientsOf(design)[0] ?? defaultClient;
 
-const countSharedWords = (text: string, other: string): number =>
+const countSharedStems = (text: string, other: string): number =>
   stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
 
 /** Guesses who sends a feature's requests, from the names of each client and its services. Data is shared, so it says little. */
@@ -40,12 +40,21 @@ function guessSender(design: Design, { name = "", source }: Journey): string {
   const servicesOf = (id: string) =>
     callsFrom(design, id).flatMap(({ target }) => (isIn(design, target, "router", "server") ? target : []));
   const score = ({ id }: DesignNode): number =>
-    countSharedWords(name, nodeNames(design, [...reachableFrom([id], servicesOf)]).join());
+    countSharedStems(name, nodeNames(design, [...reachableFrom([id], servicesOf)]).join());
   return clearBest(clientsOf(design), score)?.id ?? source;
 }
 
+/** Returns the rate that a prompt gives for a feature, as in "Gates scan 4,000 passes per second". */
+function findPromptRate(prompt: string, feature: string, features: readonly string[]): number | null {
+  const [amount = ""] = prompt
+    .split(/[.,;]\s| and /)
+    .filter((clause) => clearBest(features, (name) => countSharedStems(name, clause)) === feature)
+    .flatMap((clause) => /\d[\d,.]*(?:[km]| thousand| million)?(?=[a-z ]*(?:\/s\b| per second))/i.exec(clause) ?? []);
+  return readValue(amount, "per second");
+}
+
 /** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
-function featureJourneys(design: Design, round: Round): readonly Journey[] {
+function featureJourneys(design: Design, round: Round, prompt = ""): readonly Journey[] {
   const features = listFeatures(design, round)
     .slice(0, maxFeatures)
     .map((text) => text.replace(/^(?:\S+ ){1,2}(?:can|(?:should|must) be able to) |\.$/gi, ""))
@@ -64,7 +73,14 @@ function featureJourneys(design: Design, round: Round): readonly Journey[] {
         name,
         source: clientOf(design).id,
         operation: readVerb.test(name) ? "read" : "write",
-        ratePerSecond: rates.get(id) ?? suggestedRate,
+        ratePerSecond:
+          rates.get(id) ??
+          findPromptRate(
+            prompt,
+            name,
+            wanted.map(({ asks }) => asks),
+          ) ??
+          suggestedRate,
       },
   );
 }
@@ -73,9 +89,14 @@ function featureJourneys(design: Design, round: Round): readonly Journey[] {
  * An answer is a message that starts with the journey's name, so both people see it and the question stays answered.
  * If it names no client, the question returns once the diagram suggests another one.
  */
-export function unansweredJourneys(design: Design, round: Round, events: readonly InterviewEvent[]): Journey[] {
+export function unansweredJourneys(
+  design: Design,
+  round: Round,
+  events: readonly InterviewEvent[],
+  prompt = "",
+): Journey[] {
   const messages = eventsOf(events, "message");
-  return featureJourneys(design, round).flatMap((journey) => {
+  return featureJourneys(design, round, prompt).flatMap((journey) => {
     const answer = messages.findLast(({ text }) => text.startsWith(quoteNames([journey])))?.text;
     const source = journey.route ? journey.source : guessSender(design, journey);
     const isOpen = answer === undefined || (source !== journey.source && answer.endsWith("/s."));
@@ -92,8 +113,12 @@ function withJourneys(design: Design, journeys: readonly Journey[]): Design {
 }
 
 /** Adds the guessed journeys, so that a design can be evaluated before anyone answers. */
-export const withFeatureJourneys = (design: Design, round: Round, events: readonly InterviewEvent[]): Design =>
-  withJourneys(design, unansweredJourneys(design, round, events));
+export const withFeatureJourneys = (
+  design: Design,
+  round: Round,
+  events: readonly InterviewEvent[],
+  prompt = "",
+): Design => withJourneys(design, unansweredJourneys(design, round, events, prompt));
 
 /** Stores an answer. It replaces a rate that was typed for its client, and the features that were reworded or deleted. */
 export const setFeatureJourney: Command<{ readonly journey: Journey; readonly round: Round }> = (

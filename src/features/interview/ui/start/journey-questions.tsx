@@ -29,7 +29,7 @@ export function JourneyQuestions(): ReactElement | null {
 function NextQuestion(): ReactElement | null {
   const { recording, round } = useInterview();
   const design = useDesign();
-  const [journey] = unansweredJourneys(design, round, recording.events);
+  const [journey] = unansweredJourneys(design, round, recording.events, recording.question.asks);
   // Until the candidate draws, they can still list features.
   if (!journey || (isGeneral(journey) && design.edges.size === 0)) return null;
   return <JourneyQuestion key={`${journey.id} ${journey.source} ${journey.ratePerSecond}`} journey={journey} />;
