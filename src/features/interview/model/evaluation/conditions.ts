@@ -82,7 +82,14 @@ function commonConditions(
   const isFresh = none("structure.consistency-mismatch", ...(isSketch ? [flawRules.severalDatabases] : []));
   add("fresh", "data", "mid", "Reads meet their consistency requirements", isFresh);
   const keepsUp = none("target.latency-missed", "structure.saturated");
-  add("in-time", "scale", "junior", "No component is overloaded, and every latency SLO is met", keepsUp);
+  const hasSlos = analyzed?.report.journeys.some(({ targets }) => targets.length > 0) ?? true;
+  add(
+    "in-time",
+    "scale",
+    "junior",
+    `No component is overloaded${hasSlos ? ", and every latency SLO is met" : ""}`,
+    keepsUp,
+  );
   // A sketch is sized to stay below the utilization target, and no question states that target.
   const hasHeadroom: Test = { type: "figure", figure: "utilization", parts: ["any"], atMost: utilizationTarget };
   if (!isSketch) add("room", "scale", "mid", "Every component is below the utilization target", hasHeadroom);

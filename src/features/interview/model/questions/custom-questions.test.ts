@@ -46,6 +46,11 @@ test("with only a prompt, the features become journeys that the general checks a
   expect(failedIds(await answerPrompt(features, unfilled))).toContain("common no-loose-ends");
 });
 
+test("a design without SLOs isn't said to meet them", async () => {
+  const { conditions } = analyzeRecording(await answerPrompt(["Book a room"], "Users -> api"));
+  expect(conditions.map(({ says }) => says)).toContain("No component is overloaded");
+});
+
 const flow = { id: "rooms", name: "rooms", producedBy: [], neededBy: [] };
 
 test.each([
