@@ -153,6 +153,12 @@ describe("level", () => {
     expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("doesn't have the checks")]);
   });
 
+  test("a question with only general checks still names a miss", () => {
+    const missed = withEvents(explained, wrong, wrong);
+    const { explanation } = textbook.summarize({ ...missed, question: { ...missed.question, expects: [], data: [] } });
+    expect(explanation).toBe("To reach senior, predict and survive most failures.");
+  });
+
   test("any help rules out staff, and only a solution hint costs a lower level", () => {
     const perfect = withDives(survived, right, right, right);
     expect(labelOf(perfect, { type: "figures", shown: true })).toBe("Senior");

@@ -57,9 +57,9 @@ export function summarizeInterview(
 function explainLevel({ gaps }: LevelResult): string {
   const next = gaps[0]?.level;
   if (next === undefined) return "The criteria of every level are met.";
-  if (gaps.some(({ goal }) => goal === "")) return `This question doesn't have the checks that ${next} level requires.`;
-  const goals = joinWithAnd(gaps.map(({ goal }) => goal));
+  const goals = joinWithAnd(gaps.flatMap(({ goal }) => goal || []));
   if (gaps.some(({ isMet }) => isMet === false)) return `To reach ${next}, ${goals}.`;
+  if (gaps.some(({ goal }) => goal === "")) return `This question doesn't have the checks that ${next} level requires.`;
   const pending = gaps.flatMap(({ items }) => items).find(isPending);
   return `${capitalize(next)} level is undecided. ${pending?.evidence ?? `To reach it, ${goals}.`}`;
 }
