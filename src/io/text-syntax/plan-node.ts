@@ -107,13 +107,8 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
   if (typeText === undefined) return { ...own, isExplicit: false };
   const type = typeInParentheses(name, typeText.text);
   // In "orders db (us-east-1)", the text is a location. As a type, it would turn the database into an empty group.
-  const isLocation =
-    type !== null &&
-    !isGroup &&
-    own.kind !== null &&
-    !kindDirectory.isContainer(own.kind) &&
-    kindDirectory.isContainer(type.kind);
-  if (type !== null && !isLocation) {
+  const isComponent = !isGroup && own.kind && !kindDirectory.isContainer(own.kind);
+  if (type && !(isComponent && kindDirectory.isContainer(type.kind))) {
     const { presetTitle: title } = type;
     if (name === "" && !component.hasExactId)
       return { name: normalizeSpelling(title ? productName(title) : typeText.text), ...type, isExplicit: true };

@@ -8,7 +8,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { excluding, indexById, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -21,26 +20,24 @@ import { resolveNewNode } from "./plan-node.ts";
 /** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
 export function withScheduledRates(
   { nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">,
-  { before }: Draft,
+  { calls, nodes: existing }: Draft,
   warn: Warn,
 ): readonly ParsedNode[] {
-  if (nodes.every((node) => node.scheduledPerSecond === undefined)) return nodes;
-  const callees = [
-    ...arrows.flatMap(({ to }) => to?.map(({ nodeIndex }) => nodes[nodeIndex]) ?? []),
-    ...[...before.edges.values()].map(({ target }) => before.nodes.get(target)),
-  ];
-  const called = new Set(callees.map((node) => node && nameKeyOf(node)));
+  const called = new Set([
+    ...arrows.flatMap(({ to }) => to ?? []).map(({ nodeIndex }) => nameKeyOf(nodes[nodeIndex] ?? {})),
+    ...calls.map(({ target }) => nameKeyOf(existing.get(target) ?? {})),
+  ]);
   return nodes.map(({ scheduledPerSecond, ...node }): ParsedNode => {
     if (scheduledPerSecond === undefined) return node;
-    const { name } = recognizeName(node.name);
-    if (node.rates !== undefined || called.has(nameKeyOf(node)) || called.has(nameKeyOf({ name }))) {
-      warn({ at: node.at, text: `The schedule is ignored because ${name} has a rate or a caller.` });
+    if (node.rates || called.has(nameKeyOf(node))) {
+      const text =
+        "The schedule is ignored because this component has a rate or a caller. To keep it in the name, put the name in quotes.";
+      warn({ at: node.at, text });
       return node;
     }
-    const rates = (perSecond: number) => [{ operation: "read", perSecond, isTotal: true } as const];
-    const isClient = kindDirectory.isSource(resolveNewNode({ ...node, rates: rates(scheduledPerSecond) }).kind);
-    const senders = (isClient && node.instances) || 1;
-    return { ...(isClient ? omit(node, "instances") : node), rates: rates(senders * scheduledPerSecond) };
+    const isClient = kindDirectory.isSource(resolveNewNode({ ...node, rates: [] }).kind);
+    const perSecond = scheduledPerSecond * ((isClient && node.instances) || 1);
+    return { ...(isClient ? omit(node, "instances") : node), rates: [{ operation: "read", perSecond, isTotal: true }] };
   });
 }
 
@@ -91,12 +88,11 @@ export function planRates(
 
 /** In "200/s, peak 2k/s", both rates describe the same traffic. */
 function withoutAverage(rates: readonly ParsedRate[], note: (text: string) => void): readonly ParsedRate[] {
-  const [first, second] = rates;
-  if (!first || !second || rates.length > 2 || first.isPeak === second.isPeak) return rates;
-  if (first.operation !== second.operation && !second.isTotal) return rates;
-  const { perSecond } = first.perSecond > second.perSecond ? first : second;
+  const [first, second, ...others] = rates;
+  if (!first || !second?.isTotal || first.isPeak === second.isPeak) return rates;
+  const perSecond = Math.max(first.perSecond, second.perSecond);
   note(`The analysis uses only the peak rate, ${formatRateOf(perSecond)}.`);
-  return [{ ...first, perSecond }];
+  return [{ ...first, perSecond }, ...others];
 }
 
 /** A rate that equals the total of the component's blocks only restates it. */

@@ -16,7 +16,7 @@ import {
   toRatio,
 } from "./facts/value-patterns.ts";
 import type { Amounts, ParsedJourney } from "./parsed-text.ts";
-import { connector, maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
+import { maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 
 /** Matches "timeout 2s", "timeout=2s", and "2s timeout". The capture groups of `value` keep their order. */
@@ -145,26 +145,19 @@ const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, 
   Number(number) > 100 ? null : { readFraction: toRatio(reads ? number : String(100 - Number(number))) },
 );
 
-const every = String.raw`every\s(?:${duration}|(${period}|night))`;
+/**
+ * Matches "every 5 min", "100 requests every 5s" after a name, and a lone "hourly". In "1M orders daily", the word isn't
+ * a schedule.
+ */
+const scheduleSuffix = suffix<Amounts>(
+  String.raw`(?:(?<=\S\s)(\d[\d.,]*[km]?)\s(?!(?:${timeUnit})\s)[a-z]+s\s)?every\s(?:${duration}|(${period}|night))|(?<!\S\s)(hour|dai|night|week)ly`,
+  ([count = "1", digits = "1", unit, word = unit, stem = word]) => {
+    const [periodMs, requests] = [toMs(digits, stem?.replace(/night|dai/i, "d")), amountOf(count, "")];
+    return periodMs && requests ? { scheduledPerSecond: (1000 * requests) / periodMs } : null;
+  },
+);
 
-function readSchedule([digits = "1", unit, word = ""]: readonly (string | undefined)[], count = "1"): Amounts | null {
-  const [periodMs, requests] = [toMs(digits, unit ?? word.replace(/night|dai/i, "d")), amountOf(count, "")];
-  return periodMs && requests ? { scheduledPerSecond: (1000 * requests) / periodMs } : null;
-}
-
-const scheduleSuffixes: readonly Suffix<Amounts>[] = [
-  // In "500 meters every minute", the count and the noun are the name.
-  suffix(String.raw`(\d[\d.,]*[km]?)\s([a-z]+)\s${every}`, ([count, noun = "", ...groups], _before, { subject }) =>
-    /^\d/.test(subject) || startsWithUnit(noun) ? null : readSchedule(groups, count),
-  ),
-  suffix(every, (groups) => readSchedule(groups)),
-  // In "1M orders daily", the word isn't a schedule.
-  suffix("(hour|dai|night|week)ly", ([word], before) =>
-    connector.test(before) ? readSchedule(["1", undefined, word]) : null,
-  ),
-];
-
-const nodeSuffixes = [...scheduleSuffixes, ...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
+const nodeSuffixes = [scheduleSuffix, ...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
 
 /**
  * Parses amounts from the end of the text. `rest` is the number of characters before them.

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { namesModel, namesProduct, typeInParentheses } from "../name-qualifiers.ts";
+import { namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
 import { mergeAmounts, readAmounts } from "../read-amounts.ts";
@@ -170,9 +170,6 @@ export function locateFacts(amounts: Amounts, text: string, offset: number): Amo
 export const deploymentWord =
   /\b(?:spot|preemptible|reserved|savings plan|graviton|arm64|gpus?|tpus?|serverless|provisioned|on-demand|fifo|fargate|premium|basic|standard|tier|optimized|gp[23]|io[12]|ssd|nvme|hdd|autoscal\w+|multi-region|ha|replica\w*|standby|sharded|windows|snapstart|infrequent|glacier)\b/i;
 
-const isProductOf = (name: string, item: string): boolean =>
-  namesProduct(item) && !namesProduct(name) && typeInParentheses(name, item) !== null;
-
 /** Warns about text in parentheses that looks like a fact, but only becomes part of the name. */
 export function findIgnoredQualifier(name: string, { at, text, isAmongFacts }: TypeText): readonly ParseWarning[] {
   const isTier = namesProduct(name) && /^[bcdempst]\d{1,3}$/i.test(text);
@@ -180,9 +177,7 @@ export function findIgnoredQualifier(name: string, { at, text, isAmongFacts }: T
   const ignored = text
     .split(", ")
     // Inference reads a model, or the product that starts a list, from the name.
-    .filter(
-      (item, index, items) => !namesModel(name, item) && !(index === 0 && items.length > 1 && isProductOf(name, item)),
-    )
+    .filter((item, index, items) => !namesModel(name, item) && !(index === 0 && items.length > 1 && namesProduct(item)))
     .join(", ");
   if (name === "" || ignored === "" || !(isAmongFacts || isTier || isWorkerRuntime || deploymentWord.test(ignored)))
     return [];
