@@ -35,13 +35,8 @@ export function presetOf({ name, settings = {} }: DesignNode, kind: ComponentKin
   return maxBy(matching.filter(isPlausible), score) ?? findReleasedPreset(kind, settings)?.preset ?? null;
 }
 
-/** A preset's title can name its capacity mode, so a node in another mode goes by the service's name. */
-export function presetTitleFor(
-  { settings }: DesignNode,
-  kind: ComponentKind,
-  preset: Pick<Preset, "title" | "settings">,
-): string {
+/** Returns the presets in the node's capacity mode. A preset's title names its mode, even if it's the default. */
+export function presetsInMode({ settings }: DesignNode, kind: ComponentKind): readonly Preset[] {
   const mode = kind.resolve(settings)["capacityMode"];
-  const service = mode === kind.resolve(preset.settings)["capacityMode"] ? null : kind.managedService(settings);
-  return service === null ? preset.title : `${service.title}, ${String(mode).replace("-", " ")}`;
+  return kind.presets.filter((preset) => kind.resolve(preset.settings)["capacityMode"] === mode);
 }

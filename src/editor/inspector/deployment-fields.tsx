@@ -2,7 +2,7 @@ import type { JSX } from "react";
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import { hostingsFor } from "#src/core/component-api/deployment/hostings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { presetOf, presetTitleFor } from "#src/core/component-api/matching-preset.ts";
+import { presetOf, presetsInMode } from "#src/core/component-api/matching-preset.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import {
@@ -40,16 +40,18 @@ export function ProductField({ node, kind }: FieldProps): JSX.Element | null {
   const serviceOf = (settings: unknown): unknown =>
     kind.managedService(settings)?.title ?? kind.resolve(settings)["productId"];
   const service = serviceOf(node.settings);
+  const matching = presetsInMode(node, kind).filter((preset) => services.includes(preset));
   const current =
     deployment === null
-      ? (findById(services, presetOf(node, kind)?.id) ??
-        services.find(({ settings }) => service && serviceOf(settings) === service))
+      ? (findById(matching, presetOf(node, kind)?.id) ??
+        matching.find(({ settings }) => service && serviceOf(settings) === service))
       : products.find((product) => product === deployment.product);
   const isCustom =
     current === undefined && (deployment === null ? node.settings !== undefined : deployment.product !== null);
   const custom = {
     value: "/custom",
-    label: deployment?.product?.title ?? productsOf(node, kind)[0] ?? "Custom",
+    label:
+      deployment?.product?.title ?? kind.managedService(node.settings)?.title ?? productsOf(node, kind)[0] ?? "Custom",
     disabled: true,
   };
   const toOptions = (rows: readonly { readonly id: string; readonly title: string }[], group?: string) =>
@@ -68,10 +70,7 @@ export function ProductField({ node, kind }: FieldProps): JSX.Element | null {
           ...(isCustom ? [custom] : []),
           { value: "", label: "Generic" },
           ...toOptions(products),
-          ...toOptions(
-            services.map((each) => (each === current ? { ...each, title: presetTitleFor(node, kind, each) } : each)),
-            "Managed services",
-          ),
+          ...toOptions(services, "Managed services"),
           ...toOptions(presets, "Presets"),
         ]}
         onChange={choose}

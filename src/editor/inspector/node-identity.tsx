@@ -2,7 +2,7 @@ import { BookOpen, MessageCircleQuestionMark, Replace } from "lucide-react";
 import { type JSX, useState } from "react";
 import { productChoicesOf, productsInName, productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { presetOf, presetTitleFor } from "#src/core/component-api/matching-preset.ts";
+import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
@@ -151,13 +151,12 @@ export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
 
 /** Names the preset or product that a component's settings match, and cites the source of its values. */
 function PresetNote({ node, kind }: Omit<NodeProps, "design">) {
-  const preset = presetOf(node, kind);
-  const { title, source } = preset ?? kind.deployment(node.settings)?.product ?? {};
-  if (source === undefined) return null;
+  const preset = presetOf(node, kind) ?? kind.deployment(node.settings)?.product ?? null;
+  if (preset === null) return null;
+  const { title, source } = preset;
   return (
     <p className={styles["quiet"]}>
-      Source for {preset ? presetTitleFor(node, kind, preset) : title}: <ConfidenceBadge source={source} />{" "}
-      {source.text}
+      Source for {title}: <ConfidenceBadge source={source} /> {source.text}
       {source.date === undefined ? null : ` (${source.date})`}
     </p>
   );

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { presetOf, presetTitleFor } from "#src/core/component-api/matching-preset.ts";
+import { presetOf, presetsInMode } from "#src/core/component-api/matching-preset.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { settingAssumptions } from "./assumptions.ts";
 
@@ -45,13 +45,9 @@ test("presetOf doesn't mistake an edited preset for a smaller one with an equal 
   expect(presetOf({ id: "n", kind: provider.id, settings: { ...ses, rateLimitPerSecond: 500 } }, provider)).toBeNull();
 });
 
-test("a provisioned table doesn't have the title of the on-demand preset", () => {
-  const preset = { title: "DynamoDB, on demand", settings: { managedService: "dynamodb" } };
-  const titleOf = (own: Settings) =>
-    presetTitleFor(
-      { id: "n", kind: "key-value-store", settings: { ...preset.settings, ...own } },
-      kindOf("key-value-store"),
-      preset,
-    );
-  expect([titleOf({}), titleOf({ readUnits: 500 })]).toEqual([preset.title, "Amazon DynamoDB, provisioned"]);
+test("the on-demand preset doesn't describe a provisioned table", () => {
+  const titlesOf = (settings: Settings) =>
+    presetsInMode({ id: "n", kind: "key-value-store", settings }, kindOf("key-value-store")).map(({ title }) => title);
+  expect(titlesOf({ managedService: "dynamodb" })).toContain("DynamoDB, on demand");
+  expect(titlesOf({ managedService: "dynamodb", readUnits: 500 })).not.toContain("DynamoDB, on demand");
 });
