@@ -3,12 +3,14 @@ import { catalog } from "#library/catalog.ts";
 import { required } from "#src/core/util/required.ts";
 import { knownSettingTest } from "./default-inputs.ts";
 
-test("a latency and an SLA that happen to equal a preset's are stated, unless the component has its name", () => {
+test.each([
+  ["external-api", "map-service", "latencyMs", true],
+  ["external-api", "google-maps", "latencyMs", false],
+  ["cdn", "cloudfront", "hitRatio", false],
+])("only two numbers can equal a preset's by coincidence: %s/%s", (kind, id, setting, isStated) => {
   const preset = required(
-    catalog.get("external-api")?.presets.find(({ id }) => id === "external-api/map-service"),
+    catalog.get(kind)?.presets.find((each) => each.id === `${kind}/${id}`),
     "preset",
   );
-  const isStated = (name: string): boolean =>
-    knownSettingTest({ id: "api", kind: "external-api", name, settings: preset.settings }, preset)("latencyMs");
-  expect([isStated("Bookings"), isStated(preset.title)]).toEqual([true, false]);
+  expect(knownSettingTest({ id, kind, settings: preset.settings }, preset)(setting)).toBe(isStated);
 });

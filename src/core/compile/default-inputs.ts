@@ -58,9 +58,9 @@ export function findDefaultInputs({ resolved, model }: CompiledDesign, design: D
 /** Returns a test for whether the user gave a setting its value or a range. `preset` is the one that the node matches. */
 export function knownSettingTest(node: DesignNode, preset: Preset | null): (key: string) => boolean {
   const entered = userSettings(node);
-  // Choosing a product from the palette copies its defaults and title. Two equal values alone are a coincidence.
-  const isNamed = preset?.title === node.name || "productId" in entered;
-  const isCopied = Object.keys(preset?.settings ?? {}).length > (isNamed ? 1 : 2) && !hasKeys(node.guessed ?? {});
+  // Choosing a product from the palette copies its defaults into the settings. Two equal numbers are a coincidence.
+  const values = Object.values(preset?.settings ?? {});
+  const isCopied = values.length > (values.every(Number.isFinite) ? 2 : 1) && !hasKeys(node.guessed ?? {});
   return (key) =>
     node.ranges?.[key] !== undefined ||
     (key in entered && calibrationStatusOf(node, key) === null && !(isCopied && key in (preset?.settings ?? {})));
