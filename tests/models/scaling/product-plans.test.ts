@@ -82,7 +82,10 @@ test("a stream is due for a split when its busiest consumer runs out of partitio
 });
 
 test("a consumer never gets more instances than its stream has partitions", () => {
-  const { steps } = planOf("users writes 2k/s -> api ~> log (kafka, 372 partitions) -> loader x3 1000 rps each", 100);
+  const { steps } = planOf(
+    "design (3 zones); users writes 2k/s -> api ~> log (kafka, 372 partitions) -> loader x3 1000 rps each",
+    100,
+  );
   // With fewer than 372, one instance reads two partitions of 538 req/s each.
   expect(steps.flatMap(({ sizes }) => sizes).findLast(({ node }) => node === "loader")?.to).toBe(372);
 });
