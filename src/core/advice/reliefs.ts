@@ -51,8 +51,13 @@ export function* reliefsFor(
     applied.filter(({ need }) => need?.node === node).map(({ remedy }) => remedy);
   function* reliefOf(fit: Fit): Generator<Relief, void, undefined> {
     // A later round can correct the size that an earlier one chose.
-    const all = [...ownRemedies(fit), ...fit.applied.map(({ remedy }) => remedy)];
-    const [first, ...others] = keyBy(all, (remedy) => `${remedy.type} ${remedy.node}`).values();
+    const all = [...fit.applied.filter(({ need }) => need?.node === node), ...fit.applied];
+    // Two consumers can each need a split of the same stream.
+    const latest = keyBy(
+      all,
+      ({ remedy, need }) => `${remedy.type} ${remedy.node} ${remedy.type === "repartition" && need?.node}`,
+    );
+    const [first, ...others] = Array.from(latest.values(), ({ remedy }) => remedy);
     if (first === undefined) return;
     yield {
       ...fixOf(design, { ...first, apply: () => fit.design }),
