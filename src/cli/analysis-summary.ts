@@ -1,4 +1,3 @@
-import { askQuestions } from "#src/api/ask-questions.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -18,6 +17,7 @@ import { otherRisks } from "#src/core/risks/other-risks.ts";
 import { descending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { openQuestionsOf } from "#src/io/design-questions.ts";
 import { dataTable, metricCells, type TableRow } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 import { fitScreen, fitText, type Section } from "./fit-screen.ts";
@@ -34,8 +34,8 @@ export function formatSummary(state: SolvedState, report: AnalysisReport, likely
     items: items.map((item) => `  ${shorten(item)}`),
   });
   const { text, fixes, isFlowGuessed } = leadAnswer(state, report);
-  const questions = askQuestions(state, likely).map(
-    ({ question, answers }) => `${question} Assumed: ${answers[0]?.label}.`,
+  const questions = openQuestionsOf(state, likely.inputs).map(
+    ({ question, options }) => `${question} Assumed: ${options[0]?.label}.`,
   );
   const risks = otherRisks(design, report, report.risks).map(({ severity, title }) => `${severity}: ${title}`);
   const sections = [

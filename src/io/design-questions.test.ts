@@ -1,9 +1,11 @@
 import { expect, it } from "vitest";
+import { findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
 import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { previewAnswer, questionsOf } from "./design-questions.ts";
+import { withAnswer } from "./plan-edit.ts";
 import { writeStatement } from "./write-statement.ts";
 
 const gateway = "users reads 900/s -> api gateway -> menu service, cart service, tax service";
@@ -44,4 +46,20 @@ it("keeps the question on screen first while it's open, even if it no longer mat
   expect(firstOf("cdn")).toBe("split");
   expect(firstOf("cdn", "hit-ratio:cdn")).toBe("hit-ratio");
   expect(firstOf("cdn 60% hit rate", "hit-ratio:cdn")).toBe("split");
+});
+
+it("solves the answers after one that changes the verdict only if their results are needed", () => {
+  const state = solve(sketchFrom("users reads 60000/s -> api -> redis, postgres"));
+  const applied: string[] = [];
+  const open = findQuestions(state, [], {
+    write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
+    apply: (text) => {
+      applied.push(text);
+      return withAnswer(state.design, text);
+    },
+  }).find(({ type }) => type === "share");
+  const early = [...applied];
+  const answers = open?.solve().answers ?? [];
+  expect(answers.map(({ result }) => result.passed)).toEqual([true, false, true]);
+  expect(answers.map(({ text }) => early.includes(text))).toEqual([true, true, false]);
 });

@@ -1,4 +1,4 @@
-import { findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
+import { findQuestions, type OpenQuestion, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
 import type { AnswerResult, AnswerSyntax, Question } from "#src/core/assumptions/questions/question.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -10,6 +10,14 @@ export function questionsOf(
   inputs: readonly RankedInput[],
   pinnedId?: string,
 ): readonly Question[] {
+  return openQuestionsOf(state, inputs, pinnedId).map(({ solve }) => solve());
+}
+
+export function openQuestionsOf(
+  state: SolvedState,
+  inputs: readonly RankedInput[],
+  pinnedId?: string,
+): readonly OpenQuestion[] {
   const syntax: AnswerSyntax = {
     write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
     apply: (text) => withAnswer(state.design, text),

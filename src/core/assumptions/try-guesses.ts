@@ -44,11 +44,14 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
   );
 }
 
+export function guessesToTry({ design, report }: SolvedState, isWanted: (guess: Guess) => boolean): readonly Guess[] {
+  // Traits change no metric.
+  return listGuesses(design, report).filter((each) => !isTraitGuess(each.type) && isWanted(each));
+}
+
 /** Tries each wanted guess's alternatives until one changes the verdict. */
 export function tryGuesses(state: SolvedState, isWanted = (_: Guess): boolean => true): readonly GuessTrials[] {
-  // Traits change no metric.
-  const guesses = listGuesses(state.design, state.report).filter((each) => !isTraitGuess(each.type) && isWanted(each));
-  const all = sortByRisk(guesses, state).map((guess): GuessTrials => ({ guess, variants: [] }));
+  const all = sortByRisk(guessesToTry(state, isWanted), state).map((guess): GuessTrials => ({ guess, variants: [] }));
   const budget = trialBudget(state, maxTrials);
   const isOpen = ({ changesVerdict }: GuessTrials): boolean => changesVerdict === undefined;
   // The first alternative is the most likely to add load, so try it for every guess before trying any second

@@ -13,19 +13,29 @@ import { settingsToEnter } from "../enter-setting.ts";
 import { type Guess, guessId } from "../guess.ts";
 import { missCallsOf } from "../miss-calls.ts";
 import { findSingleRate } from "../rate-guesses.ts";
-import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
+import { type GuessTrials, guessesToTry, tryGuesses } from "../try-guesses.ts";
 import type { ImpactEstimator } from "./impact.ts";
 import { otherPercentage } from "./other-answer.ts";
 import type { Candidate, Option } from "./question.ts";
 
-/** Lists the open decisions about each client's mix and each component's type and settings. */
+/**
+ * Lists the guesses about each client's mix and each component's type and settings.
+ * @param isUpperBound skips the trials, and assumes that each guess changes the verdict
+ */
+export function guessCandidates(state: SolvedState, estimator: ImpactEstimator, isUpperBound: boolean): Candidate[] {
+  const trials = isUpperBound
+    ? guessesToTry(state, needsTrials).map((guess) => ({ guess, variants: [], changesVerdict: true }))
+    : tryGuesses(state, needsTrials);
+  return trials.map((each) => guessCandidate(state, estimator, each));
+}
+
+/** Lists the open decisions about each component's hit ratio and capacity. */
 export function componentCandidates(
   state: SolvedState,
   estimator: ImpactEstimator,
   inputs: readonly RankedInput[],
 ): readonly Candidate[] {
   return [
-    ...tryGuesses(state, needsTrials).flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
     ...state.analysis.compiled.resolved.nodes.flatMap((node) => hitRatioCandidate(state, estimator, node) ?? []),
     ...inputs.flatMap((input) => capacityCandidate(state, input) ?? []),
   ];
@@ -48,7 +58,7 @@ function guessCandidate(
   state: SolvedState,
   estimator: ImpactEstimator,
   { guess, variants, changesVerdict }: GuessTrials,
-): Candidate | null {
+): Candidate {
   const { type, record, question, reason, alternatives } = guess;
   const impact = maxOf(variants, (variant) => estimator.ofVariant(variant), Number(changesVerdict === true));
   const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;

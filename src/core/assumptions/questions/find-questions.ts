@@ -4,11 +4,12 @@ import { bottleneckOf, maxThroughputOf } from "#src/core/metrics/headline-metric
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { descending, maxOf } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { trialBudget } from "../try-guesses.ts";
 import { callCandidates } from "./call-candidates.ts";
-import { componentCandidates } from "./component-candidates.ts";
+import { componentCandidates, guessCandidates } from "./component-candidates.ts";
 import { flowCandidates } from "./flow-candidates.ts";
 import { ImpactEstimator, impactOf, type Outlook, ratesOf, trafficMoves } from "./impact.ts";
 import {
@@ -30,9 +31,14 @@ const decisiveDoubt = 0.45;
 /** Questions about these types come after those about the main path. */
 const sideKinds = /monitor|log-pipeline|secrets-store/;
 
+export interface OpenQuestion extends Candidate {
+  /** Adds the result of each answer. */
+  solve(): Question;
+}
+
 /**
- * Finds the open decisions that matter most, with the result of each answer. Candidates are ranked by estimates, and
- * only the best are solved. Each answer is solved from its text, so applying the text gives that result.
+ * Finds the open decisions that matter most. Candidates are ranked by estimates, and only the best are solved. Each
+ * answer is solved from its text, so applying the text gives that result.
  * @param inputs the most uncertain inputs, from the likely ranges
  * @param pinnedId the question on screen, which comes first while it's open, however little it matters
  */
@@ -41,7 +47,7 @@ export function findQuestions(
   inputs: readonly RankedInput[],
   syntax: AnswerSyntax,
   pinnedId?: string,
-): readonly Question[] {
+): readonly OpenQuestion[] {
   const budget = trialBudget(state, maxVariants, 2);
   // A question has at least two answers.
   if (budget.remaining < 2) return [];
@@ -60,51 +66,68 @@ export function findQuestions(
     rankOf(each) > 0 || each.type === "connection" || (each.impact >= minImpact && doubtOf(each) > 0);
   // A long chain adds up to more than 100%, but it's still one decision.
   const priorityOf = (each: Candidate): number => 2 * rankOf(each) + doubtOf(each) * Math.min(1, each.impact);
-  const candidates = [
-    ...flowCandidates(state),
-    ...componentCandidates(state, estimator, inputs),
-    ...callCandidates(state, estimator),
-  ];
-  const found: (Candidate & { readonly solved: Question })[] = [];
-  for (const candidate of candidates.filter(matters).sort(descending(priorityOf))) {
-    if (found.length === maxQuestions || !budget.take(candidate.options.length)) break;
-    const result = solveCandidate(state, estimator, syntax, candidate);
-    if (result !== null && matters({ ...candidate, ...result })) found.push({ ...candidate, ...result });
+  const flows = flowCandidates(state);
+  const others = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)];
+  const rankedWith = (guesses: readonly Candidate[]): Candidate[] =>
+    [...flows, ...guesses, ...others].filter(matters).sort(descending(priorityOf));
+  // Ranking a guess takes a solve per alternative, so it waits for the candidates that no guess can outrank.
+  function* inOrder(): Generator<Candidate> {
+    const bound = maxOf(guessCandidates(state, estimator, true), priorityOf, 0);
+    const first = rankedWith([]).filter((each) => priorityOf(each) > bound);
+    yield* first;
+    yield* rankedWith(guessCandidates(state, estimator, false)).slice(first.length);
   }
-  return found.sort(descending(priorityOf)).map(({ solved }) => solved);
+  const found: OpenQuestion[] = [];
+  for (const candidate of inOrder()) {
+    if (!budget.take(candidate.options.length)) break;
+    const result = solveCandidate(state, estimator, syntax, candidate);
+    if (result !== null && matters(result)) found.push(result);
+    if (found.length === maxQuestions) break;
+  }
+  return found.sort(descending(priorityOf));
 }
 
-/** Returns null if text can't state the assumed answer without changing the results. */
+/**
+ * Solves only as many answers as ranking needs. Returns null if text can't state the assumed answer without changing
+ * the results.
+ */
 function solveCandidate(
   state: SolvedState,
   estimator: ImpactEstimator,
   syntax: AnswerSyntax,
-  { options, doubt: _doubt, impact: _impact, ...about }: Candidate,
-): { readonly solved: Question; readonly impact: number } | null {
+  candidate: Candidate,
+): OpenQuestion | null {
+  const { options, doubt: _doubt, impact: _impact, ...about } = candidate;
   const { report } = state;
   const base = { ...estimator.base, passed: report.verdict.passed, limit: maxThroughputOf(report) };
-  const answers: { label: string; text: string; outlook: Outlook }[] = [];
-  for (const { label, statement } of options) {
-    const text = syntax.write(statement, false);
-    const design = syntax.apply(text);
-    const variant = design && evaluateVariant(state, { design }, report.load);
-    const isAssumed = answers.length === 0;
-    if (isAssumed && (variant === null || estimator.ofVariant(variant) > maxAssumedImpact)) return null;
-    if (variant !== null) answers.push({ label, text, outlook: isAssumed ? base : outlookOf(variant, report) });
-  }
-  // The longest template has the most values to fill in.
-  const examples = about.type === "share" && about.other ? [about.other] : about.choices?.[0] ? about.choices : options;
-  const templates = examples.map(({ statement }) => syntax.write(statement, true));
-  const [template = ""] = templates.sort(descending(({ length }) => length));
-  const edges = answers
-    .flatMap(({ outlook }) => [...trafficMoves(state, base.rates, outlook.rates)])
-    .filter(([, move]) => move > maxAssumedImpact)
-    .sort(descending(([id, move]) => move + Number(about.edges.includes(id))));
-  const shown = [...new Map(edges).keys()].slice(0, maxTrafficRows);
-  return {
-    // The metrics miss the traffic of a connection that an answer adds.
-    impact: about.choices ? 1 : maxOf(answers, ({ outlook }) => impactOf(state, base, outlook)),
-    solved: {
+  const solvers = options.map(({ label, statement }, index) =>
+    once(() => {
+      const text = syntax.write(statement, false);
+      const design = syntax.apply(text);
+      const variant = design && evaluateVariant(state, { design }, report.load);
+      if (variant === null || (index === 0 && estimator.ofVariant(variant) > maxAssumedImpact)) return null;
+      return { label, text, outlook: index === 0 ? base : outlookOf(variant, report) };
+    }),
+  );
+  if (solvers[0]?.() === null) return null;
+  // The metrics miss the traffic of a connection that an answer adds. An impact above 1 doesn't raise the priority.
+  const impact = solvers.reduce(
+    (most, solver) => (most < 1 ? Math.max(most, impactOf(state, base, solver()?.outlook ?? base)) : most),
+    about.choices ? 1 : 0,
+  );
+  function solve(): Question {
+    const answers = solvers.flatMap((solver) => solver() ?? []);
+    // The longest template has the most values to fill in.
+    const examples =
+      about.type === "share" && about.other ? [about.other] : about.choices?.[0] ? about.choices : options;
+    const templates = examples.map(({ statement }) => syntax.write(statement, true));
+    const [template = ""] = templates.sort(descending(({ length }) => length));
+    const edges = answers
+      .flatMap(({ outlook }) => [...trafficMoves(state, base.rates, outlook.rates)])
+      .filter(([, move]) => move > maxAssumedImpact)
+      .sort(descending(([id, move]) => move + Number(about.edges.includes(id))));
+    const shown = [...new Map(edges).keys()].slice(0, maxTrafficRows);
+    return {
       ...about,
       answers: answers.map(({ label, text, outlook }, index) => ({
         label,
@@ -113,8 +136,9 @@ function solveCandidate(
         result: resultOf(outlook, shown),
       })),
       template,
-    },
-  };
+    };
+  }
+  return { ...candidate, impact, solve };
 }
 
 /** Solves the design that an answer gives. Returns null if it can't be analyzed. */
