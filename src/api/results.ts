@@ -49,9 +49,10 @@ export function reportContextOf(
     design,
     catalog,
     report: withOfferedFixes(report, full ? offeredFixes(state, report) : {}),
+    // The actions reuse the timelines of the answers.
+    answers: run("Answering saved questions", answerSaved(state, full)),
     actions: topActions(state, report),
     curve: runToEnd(loadCurve(analysis, charted)),
-    answers: run("Answering saved questions", answerSaved(state, full)),
     scalingPlan:
       scalingOmission(state) === null
         ? unwrapOrThrow(run("Designs tried for the scaling plan", planScaling(design, catalog)))

@@ -1,14 +1,17 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
-import { maxOf, sum } from "#src/core/util/collections.ts";
+import { getOrCreate, maxOf, sum } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, plainText, richCell, type TableBlock } from "./document.ts";
 import { fontSizes, lineHeight, maxImageHeight, textArea, warningWidth } from "./page-layout.ts";
+
+/** Fitting a report to its pages measures the same blocks many times. */
+const heights = new WeakMap<Block, number>();
 
 /**
  * Estimates the printed height of blocks in points, so that a report can fit its page limit before a writer lays it
  * out. The spacing follows `report-style.ts` and `typst-style.ts`.
  */
 export function estimateHeight(blocks: Blocks): number {
-  return sum(blocks.map(heightOf));
+  return sum(blocks.map((block) => getOrCreate(heights, block, () => heightOf(block))));
 }
 
 /** Estimates the height of the content that must follow a heading on its page: the first row, item, or image. */

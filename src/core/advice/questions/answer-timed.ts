@@ -27,6 +27,7 @@ import { timedCauses } from "./timed-causes.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
 import { failedFraction, formatErrorRate, mostSlowed, timedRows, totalErrorRate } from "./timed-rows.ts";
+import { rememberAnswer } from "./worsened-answers.ts";
 
 type TimedQuestion = Extract<WhatIfQuestion, { readonly effects: unknown }>;
 
@@ -51,6 +52,7 @@ function* buildAnswer(state: SolvedState, question: TimedQuestion): Answering {
   const timed = yield* timedImpact(state, effects, report.load);
   if (!timed.ok) return timed;
   const result = timed.value;
+  rememberAnswer(state, question.effects, result);
   const { fixes, fixed, notes } = yield* timedFixes(state, effects, result);
   const failures = effects.filter(({ type }) => type !== "traffic");
   const [{ type, amount, target = "" } = {}, another] = failures;

@@ -53,6 +53,13 @@ type Steps<Value> = Generator<Progress, Value, undefined>;
 /** By design, and then by load and effects. */
 const knownValues = new WeakMap<Design, Map<string, readonly number[]>>();
 
+/** Records a design's own answer, so that checking a change against it doesn't follow the same timeline again. */
+export function rememberAnswer(state: Base, stored: readonly ScenarioEffect[], result: TimedResult): void {
+  if (state.whatIfEffects.length > 0) return;
+  const values = measures.map(({ read }) => read(result));
+  getOrCreate(knownValues, state.design, () => new Map()).set(JSON.stringify([state.report.load, stored]), values);
+}
+
 /** Returns a sentence for each saved spike or failure whose answer is worse in the changed design. */
 export function* describeWorsenedAnswers(state: Base, changed: Design, verb = "Worsens"): Steps<string[]> {
   const { design, catalog } = state;

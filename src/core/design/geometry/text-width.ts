@@ -44,7 +44,7 @@ export function textWidth(text: string, fontSize: number, weight: FontWeight = 4
   let isJoined = false;
   for (const char of text) {
     // An emoji sequence with zero-width joiners renders as a single glyph.
-    width += isJoined ? 0 : charWidth(char, weight);
+    width += isJoined ? 0 : (widthCache[weight].get(char) ?? charWidth(char, weight));
     isJoined = char === "\u200d";
   }
   return (width / 1000) * fontSize * safetyFactor;

@@ -63,6 +63,7 @@ export function wrapParagraph(
   strategies: readonly SplitStrategy[] = breakPolicies.anywhere,
 ): readonly string[] {
   const fits: LineTest = (line, _, index) => textWidth(line, font.size, font.weight) <= widthOf(index);
+  if (fits(text.trimEnd(), 0, 0)) return [text.trimEnd()];
   return breakLines(text, fits, strategies).map((line) => line.text);
 }
 
@@ -88,8 +89,8 @@ export function breakLines(
     line = "";
   };
   const add = (piece: string, [split, ...rest]: readonly SplitStrategy[]): void => {
-    if (!fits(piece) && line !== "") end();
-    if (fits(piece) || split === undefined) line += piece;
+    if (line !== "" && !fits(piece)) end();
+    if (line !== "" || split === undefined || fits(piece)) line += piece;
     else for (const fragment of split(piece)) add(fragment, rest);
   };
   for (const piece of tokenize(text)) add(piece, strategies);
