@@ -5,6 +5,7 @@ const optimizerDelays: Readonly<Record<number, string>> = {
   20: "--interrupt-budget=1500000",
   22: "--invocation-count-for-turbofan=30000",
   24: "--invocation-count-for-turbofan=30000 --invocation-count-for-maglev=4000",
+  26: "--invocation-count-for-turbofan=30000 --invocation-count-for-maglev=4000",
 };
 
 /**
