@@ -8,6 +8,7 @@ import { hostedModels } from "./scripts/vite-plugins/hosted-models.mjs";
 import { kernelBinary, kernelLicense } from "./scripts/vite-plugins/kernel.mjs";
 import { logoArtwork, logoLicenses } from "./scripts/vite-plugins/logos.mjs";
 import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
+import { preloadLists } from "./scripts/vite-plugins/preload-lists.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
 import { startupChunks } from "./scripts/vite-plugins/startup-chunks.mjs";
 import { templateThumbnails } from "./scripts/vite-plugins/template-thumbnails.mjs";
@@ -65,6 +66,7 @@ export default defineConfig({
     templateThumbnails(),
     unpackedFonts(),
     startupChunks(),
+    preloadLists(),
     compileHints(),
     constantImports(),
     testCache(),
@@ -74,12 +76,6 @@ export default defineConfig({
   build: {
     outDir: "../dist",
     emptyOutDir: true,
-    modulePreload: {
-      polyfill: false,
-      // Preloading adds elements to the document, and a worker has none.
-      resolveDependencies: (_file, dependencies, { hostId }) =>
-        /\.worker-|\/run-background-analysis-/.test(hostId) ? [] : dependencies,
-    },
     assetsInlineLimit: 0,
     target: "es2022",
     chunkSizeWarningLimit: 1_500,

@@ -5,7 +5,7 @@
  * @param {readonly string[]} roots
  * @param {ImportsOf} importsOf
  */
-function closureOf(roots, importsOf) {
+export function closureOf(roots, importsOf) {
   const closure = new Set(roots);
   for (const id of closure) for (const imported of importsOf(id)) closure.add(imported);
   return closure;

@@ -33,7 +33,8 @@ const maxSettingResults = 5;
 
 /** The command palette, which searches actions, the design's components, and component types to add. */
 export function CommandDialog({ open, onClose }: CommandDialogProps) {
-  useWhenIdle(useIsAnalyzed(), preloadSynonyms);
+  const hasNodes = useSession((state) => state.design.nodes.size > 0);
+  useWhenIdle(useIsAnalyzed() && hasNodes, preloadSynonyms);
   return open ? <OpenCommandDialog onClose={onClose} /> : null;
 }
 
