@@ -222,3 +222,11 @@ describe("text copied from the canvas", () => {
     expect(design.edges.get("api-to-orders-db")?.settings).toMatchObject({ retries: 3, timeoutMs: 2000 });
   });
 });
+
+test.each(["Backup every night", "Report (hourly)", "Poller every 5s"])("keeps the name %j", (name) => {
+  const { design } = applyTextSyntax(`"${name}" (worker) -> s3`);
+  for (const isBrief of [false, true]) {
+    const { nodes, journeys } = applyTextSyntax(writeTextSyntax(design, { isBrief })).design;
+    expect([[...nodes.values()].map((node) => node.name), journeys.size]).toEqual([[name, "Amazon S3"], 0]);
+  }
+});
