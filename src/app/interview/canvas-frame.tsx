@@ -3,7 +3,7 @@ import { CommandDialog } from "#src/editor/shell/command-dialog.tsx";
 import { FindDialog } from "#src/editor/shell/find-dialog.tsx";
 import { SessionBanners } from "#src/editor/shell/session-banners.tsx";
 import { type ShellDialog, useShellActions } from "#src/editor/shell/shell-actions.ts";
-import { ShortcutsDialog } from "#src/editor/shell/shortcuts-dialog.tsx";
+import { ShortcutsHost } from "#src/editor/shell/shortcuts-host.tsx";
 import { useNotices } from "#src/editor/shell/use-notices.ts";
 import { useShortcuts } from "#src/editor/shell/use-shortcuts.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
@@ -45,7 +45,7 @@ export function CanvasFrame({ title, top, page, ...panes }: CanvasFrameProps) {
       )}
       <CommandDialog open={dialog === "search"} onClose={close} />
       <FindDialog open={dialog === "find"} onClose={close} />
-      <ShortcutsDialog open={dialog === "help"} onClose={close} />
+      <ShortcutsHost open={dialog === "help"} onClose={close} />
       <DrillHost />
     </div>
   );

@@ -1,5 +1,5 @@
 import { FolderOpen } from "lucide-react";
-import { type ReactNode, useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
+import { type ReactNode, Suspense, useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
@@ -14,6 +14,7 @@ import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";
@@ -31,9 +32,10 @@ import { readSortOrder, sortedDesigns } from "./sort-designs.ts";
 import { SortMenu } from "./sort-menu.tsx";
 import { StartingPoints } from "./starting-points.tsx";
 import { StorageFooter } from "./storage-footer.tsx";
-import { TemplateGallery } from "./template-gallery.tsx";
 import { type Analyze, AnalyzeContext } from "./use-design-analysis.ts";
 import { useDesignCommands, useDesigns } from "./use-designs.ts";
+
+const TemplateGallery = lazyComponent(async () => (await import("./template-gallery.tsx")).TemplateGallery);
 
 interface HomeProps {
   readonly page: HomePage | "start";
@@ -187,7 +189,7 @@ export function Home(props: HomeProps) {
             <StartingPoints onAdd={onAdd} onProblem={onProblem} />
           </section>
         )}
-        {view === "templates" && <TemplateGallery onChoose={onAdd} onProblem={onProblem} />}
+        <Suspense>{view === "templates" && <TemplateGallery onChoose={onAdd} onProblem={onProblem} />}</Suspense>
         {view === "practice" && <PracticePage onInterview={onInterview} onExercise={startExercise} />}
         {view === "practice" && props.interviews}
       </main>

@@ -5,7 +5,6 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { hasProduct, loadLogos, showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { loadTemplateDesign } from "#src/editor/shared/template-design.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
-import { renderThumbnailSvg } from "#src/io/svg/thumbnail-svg.ts";
 import type { Template } from "#src/io/templates/templates.ts";
 import { thumbnailUrls } from "#src/io/templates/thumbnail-urls.ts";
 import styles from "./designs.module.css";
@@ -36,6 +35,7 @@ async function renderThumbnail(
   const design = await load();
   if (design === null || design.nodes.size === 0 || design.nodes.size > maxNodes) return null;
   const needsLogos = withLogos && [...design.nodes.values()].some((node) => hasProduct(node, catalog.get(node.kind)));
+  const { renderThumbnailSvg } = await import("#src/io/svg/thumbnail-svg.ts");
   const svg = renderThumbnailSvg(design, catalog, theme, report, needsLogos ? await loadLogos() : null);
   return URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
 }

@@ -39,7 +39,7 @@ import sequenceStyles from "./sequence-stage.module.css";
 import { SessionBanners } from "./session-banners.tsx";
 import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
-import { ShortcutsDialog } from "./shortcuts-dialog.tsx";
+import { ShortcutsHost } from "./shortcuts-host.tsx";
 import textStyles from "./text-pane-frame.module.css";
 import { TextPaneFrame } from "./text-pane-frame.tsx";
 import { TopBar } from "./top-bar.tsx";
@@ -175,7 +175,7 @@ export function Shell(props: ShellProps) {
       </div>
       <CommandDialog open={dialog === "search"} onClose={close} />
       <FindDialog open={dialog === "find"} onClose={close} />
-      <ShortcutsDialog open={dialog === "help"} onClose={close} />
+      <ShortcutsHost open={dialog === "help"} onClose={close} />
     </div>
   );
 }

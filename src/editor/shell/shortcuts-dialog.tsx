@@ -7,21 +7,12 @@ import { syntaxExamples } from "#src/io/text-syntax/syntax-examples.ts";
 import { groupTitles } from "./command-groups.ts";
 import styles from "./shortcuts-dialog.module.css";
 
-interface ShortcutsDialogProps {
-  readonly open: boolean;
-  readonly onClose: () => void;
-}
-
 function keysOf({ shortcuts = [], browserShortcuts = [] }: Action): readonly string[] {
   return [...shortcuts, ...browserShortcuts];
 }
 
 /** Lists all keyboard shortcuts and mouse gestures. */
-export function ShortcutsDialog({ open, onClose }: ShortcutsDialogProps) {
-  return open ? <OpenShortcutsDialog onClose={onClose} /> : null;
-}
-
-function OpenShortcutsDialog({ onClose }: Pick<ShortcutsDialogProps, "onClose">) {
+export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
   const all = useActions();
   const actions = all.filter((action) => keysOf(action).length > 0);
   const gestures = gesturesOf(findById(all, "wheel")?.isOn?.() ?? false);
