@@ -15,7 +15,12 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { fitAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { expandBox } from "#src/core/design/geometry/box.ts";
-import { type CardDecorations, decorationBoxes, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import {
+  type CardDecorations,
+  decorationBoxes,
+  noDecorations,
+  outsideCountBox,
+} from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
@@ -42,7 +47,7 @@ import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
-import { drawOutsideCount, outsideCountBox, outsideLabel, viewTitle } from "./view-labels.ts";
+import { drawOutsideCount, outsideLabel, viewTitle } from "./view-labels.ts";
 
 const size = 12.5;
 const height = 20;

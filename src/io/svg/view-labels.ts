@@ -1,7 +1,7 @@
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type Box, bottomOf, centerOf, rightOf } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
@@ -31,11 +31,6 @@ export function viewTitle(diagram: Design, report: DiagramMetrics | null): strin
 }
 
 export const outsideLabel = "Connections that lead outside this view";
-
-/** As on the canvas, the count moves to the corner of a zoomed-out card, whose tag is below it. */
-export function outsideCountBox(card: Box, scale: number): Box {
-  return { x: rightOf(card) - (scale > 1 ? 12 : 40), y: bottomOf(card) - 4.5, width: 30 * scale, height: 18 * scale };
-}
 
 export function drawOutsideCount(box: Box, count: number | "n", { panel, edge, muted }: DiagramPalette): string {
   const { x, y } = centerOf(box);

@@ -1,6 +1,6 @@
 import type { Position } from "../document.ts";
 import { shortenEnd, tipOf } from "./arrow-heads.ts";
-import { type Box, overlaps } from "./box.ts";
+import { type Box, bottomOf, overlaps, rightOf } from "./box.ts";
 
 /** The parts of a card that stick out of its layout box. */
 export interface CardDecorations {
@@ -65,4 +65,9 @@ export function endBeforeCard(
       return tip.degrees === 0 ? 0 : Math.min(Math.abs(left / dx), Math.abs(top / dy));
     });
   return shortenEnd(points, arrowGap + Math.max(0, ...depths));
+}
+
+/** A view's count of outside connections moves to the corner of a zoomed-out card, whose tag is below it. */
+export function outsideCountBox(card: Box, scale: number): Box {
+  return { x: rightOf(card) - (scale > 1 ? 12 : 40), y: bottomOf(card) - 4.5, width: 30 * scale, height: 18 * scale };
 }

@@ -2,20 +2,21 @@ import { catalog } from "#library/catalog.ts";
 import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/core/appearance/edge-label.ts";
 import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
+import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { translate } from "#src/core/design/geometry/box.ts";
-import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
+import { decorationBoxes, outsideCountBox } from "#src/core/design/geometry/card-decorations.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelScaleAt, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { getOrCreate, mapValues, sameEntries } from "#src/core/util/collections.ts";
+import { getOrCreate, lookUpAll, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
+import { displayedDesign, displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -194,10 +195,12 @@ function obstaclesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, 
   });
 }
 
-/** Returns the boxes of container titles, and of the cards' stacks and tags. */
+/** Returns the boxes of container titles, and of the cards' stacks, tags, and outside counts. */
 function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonly Box[] {
-  const { boxes } = canvas.getState();
+  const { boxes, size } = canvas.getState();
   const obstacles = [...computeTitleBoxes(canvas).values()].map(withBadge);
+  for (const box of lookUpAll(boxes, [...outsideEndsOf(displayedDesign(session)).keys()]))
+    obstacles.push(outsideCountBox(box, size === "whole" ? 1 : size === "medium" ? 4 / 3 : 2));
   for (const [id, decorations] of uiStore(session).get(cardDecorationsSlice)) {
     const box = boxes.get(id);
     if (box !== undefined) obstacles.push(...decorationBoxes(box, decorations));
