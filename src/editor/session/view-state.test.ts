@@ -24,6 +24,7 @@ import { findContainmentErrors } from "#tests/support/design/containment-errors.
 import { testPng } from "#tests/support/design/sample-images.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { addView, billingDesign, storeView } from "#tests/support/editor/views.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 
 const billing = billingDesign();
 const ledger = neighborsSubject(billing, ["ledger-service"]);
@@ -150,6 +151,12 @@ test("a question's view has the failed component and its callers", () => {
   const { shown } = open(questionSubject(billing, { id: "q", effects: [{ type: "down", target: "session-redis" }] }));
   expect(shown()).toEqual(expect.arrayContaining(["session-redis", "auth-service", "client"]));
   expect(shown()).not.toContain("sendgrid");
+});
+
+test("a question's view omits the clients whose requests never reach the failed component", () => {
+  const design = sketchFrom("buyers 9/s -> gateway -> orders api -> orders db; staff 1/s -> gateway -> admin api");
+  const { members } = questionSubject(design, { id: "q", effects: [{ type: "down", target: "orders-db" }] });
+  expect(members?.toSorted()).toEqual(["buyers", "gateway", "orders-api", "orders-db"]);
 });
 
 test("a note stays in its view when its component is deleted elsewhere", () => {

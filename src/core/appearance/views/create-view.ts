@@ -56,16 +56,19 @@ export function questionSubject(design: Design, scenario: Scenario): ViewSubject
   const { question, effects = [] } = scenario;
   const changes: readonly { target?: string; journey?: string }[] = question?.type === "swap" ? [question] : effects;
   const all = [...design.nodes.keys()];
+  const routeOf = (journey: string): ReadonlySet<string> => shownNodeIds(design, { id: "", journey });
   const members = changes.flatMap(({ target = "", journey }) => {
-    if (journey)
-      return [...shownNodeIds(design, { id: "", journey })].filter((id) => descendantsOf(design, id).length === 0);
+    if (journey) return [...routeOf(journey)].filter((id) => descendantsOf(design, id).length === 0);
     const id = design.edges.get(target)?.target ?? target;
     const callers = reachableFrom([id, ...descendantsOf(design, id)], (callee) =>
       edgesTo(design, callee).map(({ source }) => source),
     );
-    return design.nodes.has(id) ? [...callers, ...withNeighbors(design, [id])] : all;
+    // A shared gateway also has callers whose requests never get here.
+    const routes = [...design.journeys.keys()].map(routeOf).filter((route) => route.has(id));
+    const affected = [...callers].filter((caller) => routes.length === 0 || routes.some((route) => route.has(caller)));
+    return design.nodes.has(id) ? [...affected, ...withNeighbors(design, [id])] : all;
   });
-  // Slides and exports show normal operation, so the name must not claim a failure.
+  // Images show normal operation, so the name must not claim a failure.
   const targets = changes.flatMap(
     ({ target = "" }) => design.edges.get(target)?.target ?? design.nodes.get(target)?.id ?? [],
   );
