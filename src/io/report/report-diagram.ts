@@ -8,7 +8,9 @@ import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
+import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { embedFont } from "../svg/embed-font.ts";
@@ -38,12 +40,15 @@ export function buildPageDiagram(context: DiagramContext, height: number): Repor
 }
 
 /** Renders each view that has content with a title, in the text column or else on a page of its own. */
-export function buildViewSections(context: DiagramContext): Blocks {
+export function buildViewSections(context: ReportContext): Blocks {
   return [...context.design.views.values()].flatMap((view): Blocks => {
     const design = diagramOf(context.design, view);
     if (canvasItemCount(visibleSubset(design)) === 0) return [];
-    const name = `View: ${viewTitle(design, context.report)}`;
-    const printer = new DiagramPrinter({ ...context, design }, context.report, {});
+    const saved = context.answers?.get(view.scenario ?? "");
+    const answer = saved?.ok ? saved.value : null;
+    const name = `View: ${viewTitle(design, context.report)}${answer ? `. What if: ${questionTitle(design, answer.question)}` : ""}`;
+    const marks = keyBy(answer?.marks ?? [], ({ node }) => node);
+    const printer = new DiagramPrinter({ ...context, design }, context.report, { marks });
     const printed = printer.inline(textArea.height - 60) ?? printer.onPage();
     const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
     return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [image] }];

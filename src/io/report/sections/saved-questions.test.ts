@@ -6,6 +6,7 @@ import { contextOf, reportMarkdown } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { range } from "#tests/support/sample-size.ts";
 import type { ReportContext } from "../report-context.ts";
+import { buildViewSections } from "../report-diagram.ts";
 
 const effects = [{ type: "traffic", amount: 8 }] as const;
 const answer: WhatIfAnswer = {
@@ -30,6 +31,17 @@ function withQuestions(count: number): ReportContext {
 test("shows a saved question's sentence, table, and fixes", () => {
   expect(reportMarkdown(withQuestions(1))).toMatch(
     /### q0\W+Traffic spikes 8×\W+\*\*Half of the requests fail\*\* because.*\| With fixes \|.*\| 1% \|\s+\*\*Fixes:\*\* Scale API\./s,
+  );
+});
+
+test("a question's view names the question and shows its marks", () => {
+  const context = withQuestions(1);
+  const node = [...base.design.nodes.keys()].at(-1) ?? "";
+  const views = new Map([["view", { id: "view", members: [node], scenario: "q0" }]]);
+  const marks = [{ node, role: "cause", label: "Down", utilization: null }] as const;
+  const answers = new Map([["q0", succeed({ ...answer, marks })]]);
+  expect(JSON.stringify(buildViewSections({ ...context, design: { ...context.design, views }, answers }))).toMatch(
+    /What if: Traffic spikes 8×.*>Down</,
   );
 });
 
