@@ -62,7 +62,7 @@ const settings = v.intersect([
   }),
 ]);
 
-export type CdnSettings = v.InferOutput<typeof settings>;
+type CdnSettings = v.InferOutput<typeof settings>;
 
 /** Forces a 100% hit ratio for a push CDN, whose content is preloaded. */
 function applyPushMode<Config extends ContentSettings & Pick<CdnSettings, "filling">>(config: Config): Config {

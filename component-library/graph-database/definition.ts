@@ -83,7 +83,7 @@ const settings = v.intersect([
   v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, fencing }),
 ]);
 
-export type GraphDatabaseSettings = v.InferOutput<typeof settings>;
+type GraphDatabaseSettings = v.InferOutput<typeof settings>;
 
 /** Returns d + d² + … + d^h, the number of edges in a tree of depth h with d neighbors per node. */
 function countTraversedEdges(hops: number, neighbors: number): number {

@@ -57,7 +57,7 @@ const settings = v.intersect([
   minInstancesSetting,
 ]);
 
-export type NatGatewaySettings = v.InferOutput<typeof settings>;
+type NatGatewaySettings = v.InferOutput<typeof settings>;
 
 export default defineKind({
   id: "nat-gateway",

@@ -31,7 +31,7 @@ const settings = v.intersect([
   }),
 ]);
 
-export type NotificationProviderSettings = v.InferOutput<typeof settings>;
+type NotificationProviderSettings = v.InferOutput<typeof settings>;
 
 /** Converts the rate limit from SMS segments or email recipients to whole messages. */
 function messageRateLimitOf(settings: NotificationProviderSettings): ReturnType<typeof rateLimitOf> {

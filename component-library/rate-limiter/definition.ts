@@ -67,7 +67,7 @@ const settings = v.intersect([
   minInstancesSetting,
 ]);
 
-export type RateLimiterSettings = v.InferOutput<typeof settings>;
+type RateLimiterSettings = v.InferOutput<typeof settings>;
 
 /**
  * nginx counts the requests in excess of the rate, and rejects one if that count would exceed `burst`. The first

@@ -12,7 +12,7 @@ import { readBytes, withDesign } from "./read-design.ts";
 import { printToStderr, STDIO_PATH } from "./standard-streams.ts";
 import { assertNoneExist, writeOutput } from "./write-output.ts";
 
-export interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results" | "measurements"> {
+interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results" | "measurements"> {
   readonly out?: string;
   readonly force?: boolean;
   readonly check?: boolean;

@@ -12,7 +12,7 @@ import { withProgress } from "./progress.ts";
 import { readDesign } from "./read-design.ts";
 import { textWidth } from "./standard-streams.ts";
 
-export interface PlanCommandOptions extends ImportFlags {
+interface PlanCommandOptions extends ImportFlags {
   readonly load: number;
   readonly headroom: number;
   readonly steps?: boolean;

@@ -26,7 +26,7 @@ import { prepareDesign, withDesign } from "./read-design.ts";
 import { textWidth } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
 
-export interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions {
+interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions {
   readonly load: number;
   readonly check?: boolean;
   readonly json?: boolean;

@@ -6,7 +6,7 @@ export interface FileText {
   readonly note: string | null;
 }
 
-export interface UnreadableText {
+interface UnreadableText {
   readonly message: string;
   readonly expected: string;
 }

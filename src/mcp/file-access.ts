@@ -32,7 +32,7 @@ export interface McpEnvironment extends Renderers {
 }
 
 /** A path inside the server's folder. Errors use `argument` and `name`, so they never show where a link leads. */
-export interface FolderPath {
+interface FolderPath {
   readonly argument: string;
   /** The path as the caller wrote it. */
   readonly name: string;

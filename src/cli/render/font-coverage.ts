@@ -1,5 +1,5 @@
 /** Reads a byte range of a font file. System fonts are large and numerous, so only their character maps are read. */
-export type ReadByteRange = (at: number, length: number) => Buffer;
+type ReadByteRange = (at: number, length: number) => Buffer;
 
 /**
  * Returns the characters that a TrueType or OpenType font supports, based on `cmap` formats 4 and 12. For a collection,

@@ -13,7 +13,7 @@ import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
 
-export type FixAssessment =
+type FixAssessment =
   | { readonly outcome: "resolves" }
   /** The fix reduces the risk without removing it. `explanation` says what improves. */
   | { readonly outcome: "mitigates"; readonly explanation: string }

@@ -23,7 +23,7 @@ export interface SupportingAnalysis {
   readonly actions: readonly TopAction[];
 }
 
-export interface SupportingAnalysisOptions {
+interface SupportingAnalysisOptions {
   readonly load: number;
   readonly whatIfEffects: readonly ScenarioEffect[];
 }

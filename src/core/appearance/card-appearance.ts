@@ -63,7 +63,7 @@ export interface CardAppearance {
   readonly shardBars: readonly Bar[] | null;
 }
 
-export interface CardInputs {
+interface CardInputs {
   readonly facts: DesignFacts;
   readonly metrics?: NodeCanvasMetrics | undefined;
   readonly reportFacts?: ReportFacts | undefined;

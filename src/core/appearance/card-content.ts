@@ -26,7 +26,7 @@ interface CardText extends CaptionSource {
 }
 
 /** Boxes are relative to the card's top left corner. */
-export interface CardContent {
+interface CardContent {
   /** True if the tile is above the text, and both are centered. */
   readonly isStacked: boolean;
   readonly tile: Box | null;

@@ -15,7 +15,7 @@ import type { EdgeState } from "./edge-appearance.ts";
 import { type CardCategory, tileShapes } from "./tile-shapes.ts";
 
 /** The components of one category in a collapsed group. */
-export interface GroupContent {
+interface GroupContent {
   readonly category: CardCategory;
   /** The most common component type, which supplies the glyph. */
   readonly kind: string;
@@ -33,7 +33,7 @@ export interface GroupAppearance {
 }
 
 /** A component as its own card would show it. `utilization` counts only if that card has a bar. */
-export interface MemberState {
+interface MemberState {
   readonly card: CardAppearance;
   readonly utilization: number;
 }

@@ -15,7 +15,7 @@ export const farTileSize = 60;
 export const glyphSize = 19;
 export const logoSize = 21;
 
-export interface TileShape {
+interface TileShape {
   readonly outline: string;
   /** A line drawn inside the outline, such as the front edge of a cylinder's top. */
   readonly rim?: string;

@@ -7,14 +7,14 @@ export interface Parameter {
   readonly max: number;
 }
 
-export interface LeastSquaresFit {
+interface LeastSquaresFit {
   readonly values: readonly number[];
   /** The root mean square of the residuals. */
   readonly error: number;
 }
 
 /** Returns null if the values give no result. The number of residuals must not vary. */
-export type Residuals = (values: readonly number[]) => readonly number[] | null;
+type Residuals = (values: readonly number[]) => readonly number[] | null;
 
 const maxIterations = 25;
 const derivativeStep = 1e-3;

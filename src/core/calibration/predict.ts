@@ -13,7 +13,7 @@ import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { type Replay, withMeasuredUsers } from "./replay-design.ts";
 
-export interface Prediction {
+interface Prediction {
   readonly ratePerSecond: number;
   /** Has the statistics that were measured. Null if the design is overloaded. */
   readonly latencies: Latencies | null;

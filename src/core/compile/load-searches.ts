@@ -3,7 +3,7 @@ import { type LatencyLimit, searchMaxLoadWithinSlos } from "#src/core/engine/sol
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 
-export interface LoadSearches {
+interface LoadSearches {
   readonly latency: LatencyLimit | null;
   readonly retries: RetryStability | null;
   /** False if a search exceeded its compute budget. That search's result is then null. */

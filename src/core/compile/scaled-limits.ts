@@ -10,7 +10,7 @@ import { fleetsOf } from "./fleet.ts";
 import type { ResolvedNode } from "./resolve/resolved-design.ts";
 
 /** The limits of a design that's sized for one load. */
-export interface SizedLimits {
+interface SizedLimits {
   readonly compiled: CompiledDesign;
   readonly breaksFirst: readonly SaturationPointReport[];
   /** Yields after each solve. */

@@ -137,7 +137,7 @@ export const unpricedCost: ComponentCost = {
   explanation: noPrice,
 };
 
-export interface MachineSettings extends InstanceSettings {
+interface MachineSettings extends InstanceSettings {
   readonly diskBytes?: number | null;
   readonly storedBytes?: number | null;
   readonly diskIops?: number | null;
@@ -279,7 +279,7 @@ export function machineCost(settings: MachineSettings, use: MonthlyUsage): Compo
   return instanceCost(instance, count, listed, disks);
 }
 
-export type StoreBilling = "managed" | "machines" | "requests";
+type StoreBilling = "managed" | "machines" | "requests";
 
 type StoreSettings = MachineSettings & { readonly billing: StoreBilling };
 

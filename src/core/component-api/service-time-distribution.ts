@@ -109,7 +109,7 @@ export function paretoMaxMs(distribution: ServiceTimeDistribution | null): numbe
   return "mostMs" in distribution.pareto ? distribution.pareto.mostMs : distribution.pareto.maxMs;
 }
 
-export interface FittedDistribution {
+interface FittedDistribution {
   readonly meanMs: number;
   /** Pass it to `shapeQuantile` and multiply by `meanMs` to get a percentile. */
   readonly shape: TimeShape;

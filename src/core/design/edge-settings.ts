@@ -369,7 +369,7 @@ const { connectionPool, cancelOnTimeout, retryBudget, ...others } = settings;
 export const edgeSettingsSchema = recordOf({ ...others, connectionPool, cancelOnTimeout, retryBudget });
 
 export type EdgeSettings = Readonly<v.InferOutput<typeof edgeSettingsSchema>>;
-export type EdgeSettingName = keyof EdgeSettings;
+type EdgeSettingName = keyof EdgeSettings;
 
 /** Settings that accept either a number or a map from journey ID to number. */
 export const settingsByJourney: readonly string[] = ["calls", "work"] satisfies EdgeSettingName[];

@@ -2,7 +2,7 @@ import type { Design, Endpoint, Entity } from "./document.ts";
 import { entityName, journeyName, nodeName } from "./names.ts";
 
 /** An entity for display, with names in place of IDs. A value that isn't set is empty. */
-export interface EntityRow {
+interface EntityRow {
   readonly name: string;
   readonly key: string;
   readonly fields: readonly string[];
@@ -10,7 +10,7 @@ export interface EntityRow {
 }
 
 /** An endpoint for display, with names in place of IDs. A value that isn't set is empty. */
-export interface EndpointRow extends Pick<Endpoint, "method" | "path"> {
+interface EndpointRow extends Pick<Endpoint, "method" | "path"> {
   readonly journey: string;
   readonly entity: string;
   readonly servedBy: string;

@@ -1,7 +1,7 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
 import type { DesignImage } from "./document.ts";
 
-export type ImageHeader = Pick<DesignImage, "type" | "width" | "height">;
+type ImageHeader = Pick<DesignImage, "type" | "width" | "height">;
 
 /**
  * Reads the type and dimensions of a base64-encoded JPEG or PNG, decoding only the header. Returns null for other

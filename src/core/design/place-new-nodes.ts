@@ -29,7 +29,7 @@ export interface PlacementArea {
   readonly viewport?: Size;
 }
 
-export interface PlaceNewOptions extends PlacementArea {
+interface PlaceNewOptions extends PlacementArea {
   readonly isContainer: IsContainer;
   readonly isAsync: (edge: DesignEdge) => boolean;
 }

@@ -6,7 +6,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 type Series = readonly (number | null)[];
 
 /** Each series has one latency in milliseconds for each point of the load curve. */
-export interface LatencyCurves {
+interface LatencyCurves {
   readonly p50: Series;
   readonly p99: Series;
   /** The low and high ends of the likely p99, which an overload makes infinite. Empty if it's exact or has no range. */

@@ -21,7 +21,7 @@ interface PlannedCost {
   readonly costDigits?: number | undefined;
 }
 
-export interface ElementCost {
+interface ElementCost {
   readonly id: string;
   readonly of: CostLine["of"];
   readonly name: string;
@@ -47,7 +47,7 @@ export function costsByElement(design: Design, { cost }: HeadlineReport): readon
     .sort(descending(({ monthlyCost }) => monthlyCost));
 }
 
-export interface ResourceCost {
+interface ResourceCost {
   /** Null for the costs that the user entered. */
   readonly resource: CostLine["resource"];
   readonly title: string;

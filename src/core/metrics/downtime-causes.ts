@@ -1,7 +1,7 @@
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 
-export interface DowntimeCause {
+interface DowntimeCause {
   /** The components that are down together. Empty for the entry that combines all smaller causes. */
   readonly nodeIds: readonly string[];
   readonly minutesPerYear: number;

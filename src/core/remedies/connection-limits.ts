@@ -13,7 +13,7 @@ export const assumedPoolSize = 10;
 /** Estimate. PostgreSQL runs a process per connection, so operators rarely raise its limit beyond a few hundred. */
 export const assumedConnectionLimit = 500;
 
-export interface ConnectionUsage {
+interface ConnectionUsage {
   readonly node: string;
   /** The most connections that clients can open to one shard. */
   readonly used: number;

@@ -16,7 +16,7 @@ export interface ScalableNode {
   readonly maxInstances: number;
 }
 
-export interface FixedNode {
+interface FixedNode {
   readonly id: string;
   readonly reason: string;
 }

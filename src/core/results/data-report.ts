@@ -18,7 +18,7 @@ export interface DataReport {
 }
 
 /** Probability that a read is stale `afterMs` after a write. */
-export interface StaleAfter {
+interface StaleAfter {
   readonly afterMs: number;
   readonly probability: number;
 }

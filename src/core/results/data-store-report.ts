@@ -39,7 +39,7 @@ export interface FailureOutcomeReport {
 }
 
 /** The factor that determines a data store's behavior during a network partition. */
-export type PartitionReason =
+type PartitionReason =
   | "majority"
   | "weak-quorum"
   | "several-primaries"

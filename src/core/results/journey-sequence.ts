@@ -1,5 +1,5 @@
 /** A call's time, without the calls that its target makes. */
-export interface CallLatency {
+interface CallLatency {
   /** The call's part of the journey's mean latency. It's 0 if it's async, or if a slower parallel call hides it. */
   readonly addedMs: number;
   /** The mean time of one round trip. */

@@ -1,5 +1,5 @@
 /** One latency percentile of a journey: without load, and at the refined load by both methods. */
-export interface LatencyCorrection {
+interface LatencyCorrection {
   readonly unloadedMs: number;
   readonly analyticMs: number;
   readonly refinedMs: number;

@@ -5,7 +5,7 @@ import type { Measured } from "#src/core/engine/simulation/results/pooled-record
 export type { Measured };
 
 /** Margins of error (±) at 95% confidence, by metric name. Null after a single run. */
-export type HalfWidths<Name extends string> = Readonly<Record<Name, number | null>>;
+type HalfWidths<Name extends string> = Readonly<Record<Name, number | null>>;
 
 /** Latency of completed requests in milliseconds, measured from the scheduled arrival time. */
 export interface MeasuredPercentiles {

@@ -140,7 +140,7 @@ const sectionTitles = {
   "managed-services": "Managed services and vendors",
 } as const;
 
-export interface RiskSection {
+interface RiskSection {
   readonly id: keyof typeof sectionTitles;
   readonly title: string;
   readonly entries: readonly RiskEntry[];

@@ -20,7 +20,7 @@ export function significantRisks(risks: readonly Risk[]): readonly Risk[] {
   return openRisks(risks).filter((risk) => isSignificant(tierOf(risk)));
 }
 
-export interface IssueGroup {
+interface IssueGroup {
   readonly tier: RiskTier;
   readonly first: Risk;
   readonly others: readonly Risk[];

@@ -41,7 +41,7 @@ const tolerance = 2e-3;
 const maxIterations = 60;
 
 /** Returns the fraction of a node's instances in the stage's design that serve traffic now. */
-export type ReadyFraction = (node: string) => number;
+type ReadyFraction = (node: string) => number;
 
 /**
  * The request rates of one stage while its backlogs grow and drain. It runs the solver's traffic equations with each

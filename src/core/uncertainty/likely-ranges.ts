@@ -20,7 +20,7 @@ import { centralSample, type Samples, seededSamples } from "./samples.ts";
 import { around, including, solveRange } from "./solve-range.ts";
 import { type UncertainInput, uncertainInputs } from "./uncertain-inputs.ts";
 
-export interface LikelyOptions {
+interface LikelyOptions {
   /** The refined report, if it differs from the state's. Ranges are scaled to its values. */
   readonly shown?: AnalysisReport;
   /** IDs of journeys to cover, besides the worst ones and those with SLOs. */

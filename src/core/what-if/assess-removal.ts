@@ -36,7 +36,7 @@ export interface RemovalResult {
   readonly slowest: Consequence["slowest"];
 }
 
-export type MissedTarget =
+type MissedTarget =
   | ({ readonly of: "latency"; readonly journey: string } & JourneyConsequence["missedTargets"][number])
   | { readonly of: "availability"; readonly journey: string; readonly target: number; readonly actual: number };
 

@@ -35,7 +35,7 @@ export interface PreviewImage {
   readonly minSize: { readonly minWidth: number; readonly minHeight: number };
 }
 
-export interface QuestionedDesign {
+interface QuestionedDesign {
   readonly report: HeadlineReport;
   readonly questions: readonly Question[];
 }

@@ -2,12 +2,12 @@ import { useCallback, useState } from "react";
 import { useRevalidation } from "#src/editor/widgets/fields/field-store.ts";
 
 /** A rejected input value and its error message, kept so that the user can correct it. */
-export interface RejectedEdit<Value> {
+interface RejectedEdit<Value> {
   readonly value: Value;
   readonly reason: string;
 }
 
-export interface RejectedEditState<Value> {
+interface RejectedEditState<Value> {
   readonly rejectedEdit: RejectedEdit<Value> | null;
   /** Tries to apply a value. A rejected value is kept with its error until another value is accepted. */
   readonly attempt: (value: Value, run: () => string | null) => void;

@@ -4,7 +4,7 @@ import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 
 const maxEntries = 20;
 
-export interface QuickAddHistory {
+interface QuickAddHistory {
   readonly add: (entry: string) => void;
   /**
    * Returns the next older (1) or newer (-1) entry, or null at either end. The newest entry is the unsubmitted text.

@@ -7,7 +7,7 @@ import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
 
 /** The undo history and field drafts, which are saved with a design so that they survive a reload. */
-export interface EditingState {
+interface EditingState {
   readonly steps: UndoStacks;
   readonly drafts: ReadonlyMap<string, FieldDraft>;
 }

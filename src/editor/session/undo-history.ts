@@ -38,7 +38,7 @@ export interface UndoStacks {
   readonly undone: readonly UndoStep[];
 }
 
-export interface UndoHistory {
+interface UndoHistory {
   push(step: UndoStep): void;
   /** Returns the newest step if an edit with this key and time should merge into it, or null otherwise. */
   findMergeableStep(mergeKey: MergeKey | null, atMs: number): UndoStep | null;

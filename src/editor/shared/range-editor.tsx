@@ -12,7 +12,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import styles from "./range-editor.module.css";
 
-export interface RangeEditorProps {
+interface RangeEditorProps {
   /** The setting's title, such as "Capacity per instance". */
   readonly title: string;
   readonly unit: Unit;

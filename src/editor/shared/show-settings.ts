@@ -9,7 +9,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { revealAnalysisPane } from "./pane-layout.ts";
 
 /** A request to open the inspector. Journeys and the design can't be selected on the canvas, so only this shows them. */
-export type SettingsRequest =
+type SettingsRequest =
   | { readonly table: "nodes" | "edges" | "journeys"; readonly id: string; readonly setting?: string }
   | { readonly table: "design"; readonly setting?: string };
 

@@ -16,7 +16,7 @@ export interface SynonymTables {
 }
 
 /** The actions that match a query, from the strongest kind of match to the weakest. The lists can overlap. */
-export interface ActionMatches {
+interface ActionMatches {
   /** The query is the action's label or a former label. */
   readonly exact: readonly PaletteCommand[];
   /** The query is a standard term for the action, or an inflection of its label. */

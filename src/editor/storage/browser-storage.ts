@@ -21,7 +21,7 @@ interface HealthStore {
   setState(change: Partial<StorageHealth>): void;
 }
 
-export interface BrowserStorageOptions {
+interface BrowserStorageOptions {
   readonly kinds: KindDirectory;
   readonly clock: Clock;
   readonly health: HealthStore;

@@ -13,7 +13,7 @@ export type ConnectionStatus =
   | { readonly state: "newer-version" }
   | { readonly state: "unavailable"; readonly message: string };
 
-export interface ConnectionOptions {
+interface ConnectionOptions {
   readonly indexedDB?: IDBFactory;
   readonly keyRange?: typeof IDBKeyRange;
   readonly onStatus: (status: ConnectionStatus) => void;

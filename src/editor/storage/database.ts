@@ -26,7 +26,7 @@ export interface SnapshotRecord {
 }
 
 /** Version names are stored separately from snapshots, so that listing versions doesn't read any design text. */
-export interface VersionNameRecord {
+interface VersionNameRecord {
   readonly designId: string;
   readonly revision: number;
   readonly name: string;

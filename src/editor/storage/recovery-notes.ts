@@ -13,7 +13,7 @@ import { jsonItem, type WebStore } from "./json-item.ts";
 import { isSameNote, noteSlots, type RecoveryNote } from "./recovery-note-slots.ts";
 import { storageFullError } from "./storage-errors.ts";
 
-export interface RecoveryNotesOptions {
+interface RecoveryNotesOptions {
   readonly store: WebStore | null;
   readonly kinds: KindDirectory;
   /** Reads every image that the database has for a design. */

@@ -12,7 +12,7 @@ import { type OpenEditor, useEditor } from "./use-session.ts";
 
 export const maxScalingLoad = 10_000;
 
-export interface PlanSettings {
+interface PlanSettings {
   /** `steps` plans changes of architecture up to `load`. `instances` sizes today's architecture for `instancesLoad`. */
   readonly mode: "steps" | "instances";
   readonly load: number;
@@ -53,7 +53,7 @@ export type ScalingPlanView = {
 /** Null while the plan is closed. */
 export const scalingPlanSlice = defineNullableSlice<ScalingPlanView>();
 
-export interface PreviewRequest {
+interface PreviewRequest {
   readonly load: number;
   /** Set if the user chose a step from the list, because steps can share a load. */
   readonly stepIndex?: number;

@@ -2,7 +2,7 @@ import type { ComponentPropsWithRef, ReactNode } from "react";
 import styles from "./button.module.css";
 import { classNames } from "./class-names.ts";
 
-export type ButtonVariant = "default" | "primary" | "contrast" | "quiet" | "danger";
+type ButtonVariant = "default" | "primary" | "contrast" | "quiet" | "danger";
 
 export interface ButtonProps extends ComponentPropsWithRef<"button"> {
   readonly variant?: ButtonVariant;

@@ -5,7 +5,7 @@ import styles from "./dialog.module.css";
 import { IconButton } from "./icon-button.tsx";
 import { PortalContainer } from "./portal-container.tsx";
 
-export interface DialogProps {
+interface DialogProps {
   readonly open: boolean;
   readonly onClose: () => void;
   readonly title: string;

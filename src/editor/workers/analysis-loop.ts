@@ -7,7 +7,7 @@ import type { AnalysisRequest, AnalysisStage, LoadRequest } from "#src/editor/se
 import { type AnalysisMessage, createStageEncoder, type StageMessage } from "./analysis-protocol.ts";
 import { createStages, type StageContext, type Steps, sliceMs } from "./analysis-stages.ts";
 
-export interface AnalysisLoopOptions extends StageContext {
+interface AnalysisLoopOptions extends StageContext {
   readonly post: (message: StageMessage) => void;
   /** Lets the worker read its queued messages. */
   readonly yieldToEventLoop: () => Promise<void>;

@@ -13,7 +13,7 @@ import type { ImportedComponent, ImportedSizes, UnreadLimit } from "./imported-g
 
 const noRange = { from: 0, to: 0 };
 
-export interface SizedNode {
+interface SizedNode {
   readonly node: DesignNode;
   /** The sizes and settings that the type doesn't have or can't accept unchanged. */
   readonly unread: readonly UnreadLimit[];

@@ -17,7 +17,7 @@ import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenanc
 import type { IsOwn } from "./source-files.ts";
 import { withStyle } from "./with-style.ts";
 
-export interface BuiltEdge {
+interface BuiltEdge {
   readonly edge: DesignEdge;
   readonly link: Link;
 }

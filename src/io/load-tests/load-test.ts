@@ -72,7 +72,7 @@ export interface LoadTestReading {
   readonly caveats: readonly LoadTestCaveat[];
 }
 
-export interface LoadTestEndpoint extends LoadTestReading {
+interface LoadTestEndpoint extends LoadTestReading {
   /** The request's label, or its method and URL without credentials or a query string. */
   readonly name: string;
 }

@@ -3,7 +3,7 @@ import { familyName, groupSimilarRows } from "#src/core/util/group-similar-rows.
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
 /** Components with identical metrics, merged into one table row such as "4 × Links". */
-export interface NodeGroup<Row> {
+interface NodeGroup<Row> {
   readonly name: string;
   readonly count: number;
   readonly row: Row;

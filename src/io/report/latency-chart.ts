@@ -21,7 +21,7 @@ export interface LatencyPanel {
 }
 
 /** Rates are the design's total traffic in req/s. */
-export interface LatencyChart {
+interface LatencyChart {
   readonly rates: readonly number[];
   readonly current: { readonly rate: number; readonly label: string };
   readonly saturation: { readonly rate: number; readonly label: string } | null;

@@ -25,7 +25,7 @@ import { type DrawnCard, drawTile } from "./draw-tile.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText, type TextStyle } from "./svg-text.ts";
 
-export interface CardOptions {
+interface CardOptions {
   readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
   readonly rows: readonly NumberRow[];

@@ -18,7 +18,7 @@ import { num, svgRect } from "./svg-text.ts";
 import { drawOutsideCount, outsideLabel } from "./view-labels.ts";
 
 /** The parts of a diagram that a legend explains. */
-export interface LegendSubjects {
+interface LegendSubjects {
   readonly level: NodeDetailLevel;
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];

@@ -9,7 +9,7 @@ export interface TemplateEntry {
 }
 
 /** A gallery section, with its entries in display order. */
-export interface TemplateGroup {
+interface TemplateGroup {
   readonly title: string;
   readonly entries: readonly TemplateEntry[];
 }

@@ -36,7 +36,7 @@ import {
 import type { TextRange, Warn } from "./parsed-text.ts";
 
 /** A route's call, with the arrow that it comes from. */
-export type PlacedCall = RouteCall & { readonly at: TextRange };
+type PlacedCall = RouteCall & { readonly at: TextRange };
 
 interface Block {
   /** The inferred design, before this journey has its route. */

@@ -17,7 +17,7 @@ import { planRates, withScheduledRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
 
 /** The changes that result from editing a component's name field. */
-export interface NamePlan {
+interface NamePlan {
   /** The new name. Empty if the user typed only settings, such as "x4", in which case the name doesn't change. */
   readonly name: string;
   /** The design changes that result from the typed settings and type, such as "x4" or "(postgres)". */

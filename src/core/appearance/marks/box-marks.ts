@@ -66,7 +66,7 @@ export function shapeMarks(node: DesignNode, box: Box, palette: DiagramPalette):
   return [outlines[shape], ...textMarks(shapeText(node), shapeTextBox(node, box), options, palette)];
 }
 
-export interface ContainerAppearance {
+interface ContainerAppearance {
   readonly body: Mark;
   readonly name: string;
   readonly ink: string;

@@ -4,7 +4,7 @@ import { routingFractions } from "../resolve/routing-fractions.ts";
 import type { ScenarioState } from "../scenario.ts";
 
 /** An edge from a hash router to one of its cache shards. */
-export interface CacheShard {
+interface CacheShard {
   readonly edge: ResolvedEdge;
   /** Fraction of the router's requests. */
   readonly fraction: number;

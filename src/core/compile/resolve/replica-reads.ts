@@ -28,7 +28,7 @@ export function primaryOf({ incoming }: ResolvedDesign, node: ResolvedNode): Res
   return incoming[node.index]?.[0]?.primary ?? node;
 }
 
-export interface ReadDestination {
+interface ReadDestination {
   readonly node: ResolvedNode;
   /** Relative traffic weight, or 0 if the node is down. */
   readonly weight: number;

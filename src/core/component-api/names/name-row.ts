@@ -16,7 +16,7 @@ export type NameClass = "noun" | "generic" | "unit" | "product";
  * - `~NGINX`: implies another type, but selects this preset if the component already has this type.
  * - `=Golang`: another name for a listed product. Unlike an alias, it keeps its spelling in a label. `=` comes first.
  */
-export interface NameRow {
+interface NameRow {
   readonly nameClass: NameClass;
   readonly names: string;
   /** The title of one of the type's presets. */

@@ -1,7 +1,7 @@
 import type { PricedResource } from "#src/core/design/prices.ts";
 import resourceTable from "./resources.json" with { type: "json" };
 
-export interface ResourceClass {
+interface ResourceClass {
   readonly title: string;
   /** The unit that the price applies to. Requests are counted in millions, and a GB is 10⁹ bytes. */
   readonly unit: string;

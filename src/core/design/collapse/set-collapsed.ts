@@ -17,7 +17,7 @@ import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrange
  */
 export type ArrangementMemory = Map<string, Arrangement[]>;
 
-export interface SetCollapsedArgs {
+interface SetCollapsedArgs {
   readonly ids: Iterable<string>;
   readonly isCollapsed: boolean;
   readonly isContainer: IsContainer;

@@ -21,7 +21,7 @@ export const addAnnotation: Command<AnnotationArgs> = (design, { annotation, kin
 export const updateAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) =>
   updateRecord(design, "annotations", annotation.id, () => annotation, annotationCheck(design, kinds));
 
-export interface AddImageArgs {
+interface AddImageArgs {
   readonly image: DesignImage;
   /** The annotation that displays the image. The command sets its `type` and `image` fields. */
   readonly annotation: Omit<Annotation, "image" | "type">;

@@ -33,7 +33,7 @@ export interface FittedSetting {
   readonly status: CalibrationStatus | null;
 }
 
-export interface CalibrationArgs {
+interface CalibrationArgs {
   readonly target: MeasurementTarget;
   /** They replace the target's measurements. */
   readonly measurements: readonly Measurement[];

@@ -62,7 +62,7 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
   );
 };
 
-export interface ApplyInstancePlanArgs {
+interface ApplyInstancePlanArgs {
   readonly changes: readonly { readonly node: string; readonly settings: Settings }[];
   readonly kinds: KindDirectory;
 }

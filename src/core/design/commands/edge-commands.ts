@@ -66,7 +66,7 @@ export const renameEdge: Command<{ readonly id: string; readonly name: string }>
   return applyIfValid(errors, () => (edge.name === renamed.name ? design : withRecord(design, "edges", renamed)));
 };
 
-export interface ReorderEdgeArgs {
+interface ReorderEdgeArgs {
   readonly id: string;
   /** New zero-based index among the source's calls. The index determines the call order. */
   readonly index: number;

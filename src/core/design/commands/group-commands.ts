@@ -17,7 +17,7 @@ import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
 import { updateContainment, withContainerPadding } from "./update-containment.ts";
 
-export interface GroupItemsArgs {
+interface GroupItemsArgs {
   /** IDs of nodes, containers, and annotations. An item nested in another listed item keeps its parent. */
   readonly ids: readonly string[];
   /** The new container. The command computes its position and size. */
@@ -54,7 +54,7 @@ function findCommonAncestor(design: Design, ids: readonly string[]): string | un
   return first.find((parentId) => others.every((ancestors) => ancestors.includes(parentId)) && !ids.includes(parentId));
 }
 
-export interface SetParentArgs {
+interface SetParentArgs {
   /** IDs of nodes and annotations. An item nested in another listed item keeps its parent. */
   readonly ids: readonly string[];
   /** The new container, or null for the top level. */

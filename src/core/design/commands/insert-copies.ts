@@ -15,7 +15,7 @@ import { applyIfValid, checkContainer, rejectUnknownId, withField } from "./comm
 import { pasteEntitiesAndEndpoints, pasteRoutes, withJourneySettings, withScenarios } from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
-export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
+type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
 
 /**
  * Appends duplicates of the copied records, with new IDs. An item whose container is also duplicated stays inside the
@@ -123,7 +123,7 @@ function insertCopies(
   return pasteEntitiesAndEndpoints(pasteRoutes(pasted, source, ids), source, ids, errors);
 }
 
-export interface PasteFragmentArgs {
+interface PasteFragmentArgs {
   readonly fragment: Fragment;
   readonly newId: IdGenerator;
   /** Offset for the outermost items, whose positions are absolute. */
@@ -140,7 +140,7 @@ export const pasteFragment: Command<PasteFragmentArgs> = (design, { fragment, ne
   return applyIfValid(errors, () => pasted);
 };
 
-export interface DuplicateItemsArgs {
+interface DuplicateItemsArgs {
   /** IDs of nodes and annotations. Container contents and edges between the copied nodes are included. */
   readonly ids: readonly string[];
   readonly newId: IdGenerator;

@@ -21,7 +21,7 @@ export const addNode: Command<{ readonly node: DesignNode; readonly kinds: KindD
 export const renameNode: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) =>
   setNodeField(design, id, "name", nonBlank(name));
 
-export interface ChangeKindArgs {
+interface ChangeKindArgs {
   readonly id: string;
   readonly kind: string;
   /** Names of the settings to carry over. Defaults to all. Settings that are invalid for the new kind are dropped. */

@@ -10,7 +10,7 @@ import { descendantsOf } from "../queries.ts";
 import { mapRecords, omit, rejectUnknownId, withField, without } from "./command-result.ts";
 import { retainItems } from "./reparent-item.ts";
 
-export interface RemoveItemsArgs {
+interface RemoveItemsArgs {
   /** IDs of nodes, edges, and annotations. */
   readonly ids: readonly string[];
   /** Whether to delete a removed container's contents (the default) or move them to its parent. */

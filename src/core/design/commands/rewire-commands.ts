@@ -71,7 +71,7 @@ function handOverCalls(
   });
 }
 
-export interface ReversedEdge {
+interface ReversedEdge {
   readonly edge: DesignEdge;
   /** Titles of the settings that were dropped because they don't apply in reverse, such as "Condition" and "Order". */
   readonly droppedSettings: readonly string[];

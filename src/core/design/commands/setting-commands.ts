@@ -50,7 +50,7 @@ export const setSettings: Command<{
     (node, errors) => checkKind(node, kinds, errors),
   );
 
-export interface SetEdgeSettingArgs {
+interface SetEdgeSettingArgs {
   readonly id: string;
   readonly key: string;
   /** `undefined` resets the setting to its default. */
@@ -91,7 +91,7 @@ export const setTraits: Command<SetTraitsArgs> = (design, { of, id, traits }) =>
   return applyIfValid(errors, () => ({ ...design, [of]: put(table, changed) }));
 };
 
-export interface SetRangeArgs {
+interface SetRangeArgs {
   readonly of: "nodes" | "edges" | "journeys";
   readonly id: string;
   /** The setting name. For a journey, this is always `ratePerSecond`. */

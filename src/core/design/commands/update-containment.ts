@@ -13,7 +13,7 @@ import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
 
-export interface UpdateContainmentArgs {
+interface UpdateContainmentArgs {
   /**
    * IDs of the nodes and annotations that were added, moved, or resized. Any pinned note in this list gets unpinned.
    */

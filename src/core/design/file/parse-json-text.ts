@@ -8,7 +8,7 @@ import { repairJson } from "./repair-json.ts";
 import { formatPath, type Path, quote, toProblem, type ValidationError } from "./validation-error.ts";
 
 /** Parsed JSON that can map a path back to its position in the source text. */
-export interface ParsedJson {
+interface ParsedJson {
   readonly value: unknown;
   /** Descriptions of the nonstandard JSON syntax that the parser accepted. */
   readonly extensions: readonly string[];

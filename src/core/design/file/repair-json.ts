@@ -56,7 +56,7 @@ type JsonExtension =
   | "invalid number formats"
   | "Python literals";
 
-export interface RepairedJson {
+interface RepairedJson {
   /** The repaired JSON. Ambiguous input is left unchanged for the parser to reject. */
   readonly text: string;
   /** Maps an offset in `text` to its offset in the source. */
@@ -253,7 +253,7 @@ class JsonRepairer {
 }
 
 /** The location of the design JSON within surrounding text, such as a chatbot response. */
-export interface DesignSpan {
+interface DesignSpan {
   readonly start: number;
   readonly end: number;
   readonly isFenced: boolean;

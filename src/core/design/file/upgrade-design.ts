@@ -7,7 +7,7 @@ import { describeValue, type ValidationError } from "./validation-error.ts";
  * A migration from one file version to the next. Never edit a released step, and add a stored design of its version
  * along with it.
  */
-export interface UpgradeStep {
+interface UpgradeStep {
   /** The input version. The step outputs version `from + 1`. */
   readonly from: number;
   /** A pure function that returns a new object. The input hasn't been validated yet. */

@@ -6,7 +6,7 @@ export const nodeLayoutKeys = ["position", "size", "collapsed"] as const;
 export const edgeLayoutKeys = ["route", "sourceSide", "targetSide", "bend", "labelAt"] as const;
 
 /** `parent` is the group that the position is relative to. If the node has left it, the node gets a new position. */
-export type NodeLayout = Pick<DesignNode, "id" | "parent" | (typeof nodeLayoutKeys)[number]>;
+type NodeLayout = Pick<DesignNode, "id" | "parent" | (typeof nodeLayoutKeys)[number]>;
 
 /** A diagram of a part of the design. It affects no metric. */
 export interface View {

@@ -17,7 +17,7 @@ export interface Handler {
   readonly copyIds: readonly string[];
 }
 
-export interface HandledBy {
+interface HandledBy {
   readonly choices: readonly Handler[];
   /** Several if they share the requests, and none if the requests end at a router. */
   readonly current: readonly Handler[];

@@ -1,5 +1,5 @@
 /** A histogram bucket of missed-key counts, from the previous bucket's upper bound (exclusive) to `max`. */
-export interface MissedKeyBucket {
+interface MissedKeyBucket {
   readonly max: number;
   readonly mean: number;
   /** Probability of this bucket, given that at least one key misses. */

@@ -4,7 +4,7 @@ import { clamp } from "#src/core/util/numbers.ts";
  * A group of `keys` almost equally popular keys, each requested with `probability`. Classes are sorted by decreasing
  * popularity, and their `keys · probability` values sum to 1.
  */
-export interface PopularityClass {
+interface PopularityClass {
   readonly keys: number;
   readonly probability: number;
 }

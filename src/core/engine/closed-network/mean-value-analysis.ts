@@ -1,4 +1,4 @@
-export interface UserClass {
+interface UserClass {
   /** A nonnegative integer. */
   readonly users: number;
   /** Mean time per user request that's spent outside all resources. At least 0. */
@@ -7,7 +7,7 @@ export interface UserClass {
   readonly demandMs: readonly number[];
 }
 
-export interface MeanValues {
+interface MeanValues {
   /** Throughput per user class. */
   readonly cyclesPerMs: readonly number[];
   /** Queueing plus service time per user request, indexed by user class and resource. */

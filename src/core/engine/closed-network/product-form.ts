@@ -25,7 +25,7 @@ export interface ClosedNetwork {
   readonly stations: readonly ClosedStation[];
 }
 
-export interface ClosedNetworkSolution {
+interface ClosedNetworkSolution {
   readonly cyclesPerMs: number;
   /**
    * The queue length that an arriving request finds at each resource: element k is P(at least servers + k users are

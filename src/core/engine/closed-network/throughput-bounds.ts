@@ -13,7 +13,7 @@ export interface ClosedBounds {
   readonly balancedJob: MetricBounds | null;
 }
 
-export interface MetricBounds {
+interface MetricBounds {
   readonly throughputPerSecond: { readonly least: number; readonly most: number };
   readonly responseMs: { readonly least: number; readonly most: number };
 }

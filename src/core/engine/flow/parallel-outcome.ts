@@ -7,7 +7,7 @@ export interface BranchOutcome {
   readonly failed: number;
 }
 
-export interface ParallelOutcome {
+interface ParallelOutcome {
   readonly succeeded: number;
   readonly failed: number;
 }

@@ -7,7 +7,7 @@ import { type BranchOutcome, parallelOutcome } from "./parallel-outcome.ts";
 /**
  * Receives the traffic that a request handler generates. Rates are per second, or per request if the input rate is 1.
  */
-export interface FlowSink {
+interface FlowSink {
   call(call: number, attemptsPerSecond: number): void;
   /** Records the requests that one handler step sends to a resource. */
   arrive(step: Program & { readonly op: "work" | "hold" }, ratePerSecond: number): void;

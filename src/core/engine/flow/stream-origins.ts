@@ -9,7 +9,7 @@ import { stronglyConnectedComponents } from "./strongly-connected-components.ts"
 import type { Traffic } from "./traffic-equations.ts";
 
 /** The requests that a resource gets from one upstream resource. */
-export interface Inflow {
+interface Inflow {
   /** Index of the resource that these requests just left. */
   readonly origin: number;
   /** Fraction of the receiving resource's requests that come from `origin`. */
@@ -22,7 +22,7 @@ export interface Inflow {
  * Where each resource's requests come from. If the fractions sum to less than 1, the rest is external.
  * Resources in the same cycle don't count as origins of each other.
  */
-export interface StreamOrigins {
+interface StreamOrigins {
   /** For each resource, the traffic that it gets from each upstream resource. */
   readonly into: readonly (readonly Inflow[])[];
   /** Resource indexes, upstream first. */

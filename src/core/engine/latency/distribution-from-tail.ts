@@ -14,7 +14,7 @@ const BREAKPOINT_TOLERANCE = 1e-12;
  */
 const MIN_SHARPNESS = 4;
 
-export interface TailDescription {
+interface TailDescription {
   /** Times at which P(latency > t) can jump or bend sharply, in any order. */
   readonly breaksMs: readonly number[];
   /** Time after which P(latency > t) is 0 or negligible. */

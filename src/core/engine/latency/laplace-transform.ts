@@ -9,13 +9,13 @@ import {
 } from "./transform-cache.ts";
 
 /** A latency that's 0 with probability `atom`. `smooth` is the Laplace transform of the remaining, random part. */
-export interface AtomAndSmooth {
+interface AtomAndSmooth {
   readonly atom: number;
   readonly smooth: Transform | null;
 }
 
 /** One case in a weighted choice among latencies, plus a constant delay of `delayMs`. */
-export interface WeightedTerm {
+interface WeightedTerm {
   readonly piece: AtomAndSmooth;
   readonly weight: number;
   readonly delayMs: number;

@@ -13,7 +13,7 @@ export function serviceMoments(variability: number): { readonly second: number; 
  * A random choice between two exponential times (hyperexponential). Choice i has probability `probabilities[i]` and
  * mean `means[i]`.
  */
-export interface BalancedHyperexponential {
+interface BalancedHyperexponential {
   readonly probabilities: readonly [number, number];
   readonly means: readonly [number, number];
 }

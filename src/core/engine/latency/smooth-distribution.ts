@@ -1,7 +1,7 @@
 import type { LatencyDistribution, Transform } from "../model/latency-distribution.ts";
 import { isMemoized, memoizeTransform } from "./laplace-transform.ts";
 
-export interface SmoothDistributionSpec {
+interface SmoothDistributionSpec {
   /** Mean latency, including zero latencies. */
   readonly meanMs: number;
   /** Latency variance, including zero latencies. */

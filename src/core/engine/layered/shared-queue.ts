@@ -1,7 +1,7 @@
 import { convolveWeights, normalizeLogWeights, type PopulationMetrics } from "./flow-equivalent-server.ts";
 
 /** A pool that calls the shared queue, with its offered load (in servers) at this queue and elsewhere. */
-export interface CallerPool {
+interface CallerPool {
   readonly size: number;
   readonly localLoad: number;
   readonly otherLoad: number;
@@ -206,7 +206,7 @@ function weightedSum(probabilities: ArrayLike<number>, weights: Float64Array): n
  * Metrics of a resource that serves both blocking pools and fixed-rate traffic, indexed by the number of pool requests
  * present.
  */
-export interface MixedStationMetrics {
+interface MixedStationMetrics {
   /** Mean number of servers that are serving pool requests. */
   readonly busy: Float64Array;
   /** Probability that the next arrival queues. */

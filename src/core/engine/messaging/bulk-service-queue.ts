@@ -3,7 +3,7 @@ import { erlangB } from "../queueing/erlang-formulas.ts";
 /**
  * One queue with servers that each process up to `batchSize` items at a time. Times are in ms, and rates are per ms.
  */
-export interface BulkServiceQueue {
+interface BulkServiceQueue {
   readonly servers: number;
   /** An integer of 1 or more. */
   readonly batchSize: number;

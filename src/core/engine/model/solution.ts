@@ -163,7 +163,7 @@ export interface JourneyFlow extends JourneyTrace {
 }
 
 /** Returns the probability that a fallback's attempt fails, or 0 if that's too rare to be part of the journey. */
-export type FallbackProbability = (attempt: Program) => number;
+type FallbackProbability = (attempt: Program) => number;
 
 export interface CallOverhead {
   /** Mean time outside the callee: network, retries, and failed attempts. */

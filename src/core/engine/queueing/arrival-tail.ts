@@ -14,7 +14,7 @@ export type ArrivalTail = Float64Array;
  * Probability, mean, and mean square of the queueing delay. The time unit is service time / servers, the mean time
  * between completions if all servers are busy.
  */
-export interface ArrivalWaitMoments {
+interface ArrivalWaitMoments {
   readonly waitProbability: number;
   readonly mean: number;
   readonly secondMoment: number;

@@ -3,7 +3,7 @@ import type { Scalability } from "../model/analysis-model.ts";
 import { idleServerStates } from "./idle-server-states.ts";
 
 /** A queue whose requests can time out (abandon). Times are in mean service times. */
-export interface ErlangAQueue {
+interface ErlangAQueue {
   /** Server count c, an integer of 1 or more. */
   readonly servers: number;
   /** Arrival rate times mean service time, above 0. Can exceed `servers`. */

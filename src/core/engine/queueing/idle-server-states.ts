@@ -3,7 +3,7 @@ import { erlangB } from "./erlang-formulas.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 
 /** Relative probabilities (weights) of the states in which no request is queued. */
-export interface IdleServerStates {
+interface IdleServerStates {
   /** Relative probability that all servers are busy. 0 if it underflows. */
   readonly allBusyWeight: number;
   /** Relative probability that a server is idle. */

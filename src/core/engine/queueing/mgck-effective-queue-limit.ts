@@ -12,7 +12,7 @@ const MIN_RATIO = 1e-9;
 const SATURATION = 1e-6;
 
 /** Properties of the same queue without a length limit. */
-export interface UnboundedQueueStats {
+interface UnboundedQueueStats {
   /** g, the factor by which timing variability scales the mean delay (0 or more). */
   readonly waitRatio: number;
   /**

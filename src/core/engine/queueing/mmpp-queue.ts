@@ -22,7 +22,7 @@ export interface MmppQueue {
   readonly maxSteps: number | null;
 }
 
-export interface MmppSolution {
+interface MmppSolution {
   readonly rejectedFraction: number;
   readonly waitProbability: number;
   /** Mean queueing delay of accepted requests, in service times. */

@@ -8,7 +8,7 @@ import { fitWaitDistribution } from "./wait-distribution.ts";
 /** Load of a priority class: its rate per second, and that rate times the first three service time moments (in ms). */
 export type ClassLoad = readonly [rate: number, work: number, second: number, third: number];
 
-export interface PriorityClassSolution {
+interface PriorityClassSolution {
   readonly completedFraction: number;
   /** Fraction of requests that are rejected, displaced from the queue, or abandoned. */
   readonly droppedFraction: number;

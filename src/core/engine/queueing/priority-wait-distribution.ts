@@ -2,7 +2,7 @@ import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-export interface CobhamClass {
+interface CobhamClass {
   /** Probability that all servers are busy. It's the same for every class. */
   readonly waitProbability: number;
   /** Mean and squared coefficient of variation of the time until a server frees up, given that all are busy. */

@@ -13,7 +13,7 @@ import {
 } from "./mmc-processor-sharing.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-export interface ProcessorSharingStats extends ProcessorSharingQueue {
+interface ProcessorSharingStats extends ProcessorSharingQueue {
   /** Arrival rate times mean service time. For non-Poisson arrivals, it's the Poisson load with the same `slowdown`. */
   readonly offeredLoad: number;
   /** Mean sojourn time over mean service time (1 or more). It doesn't depend on request size. */
@@ -24,7 +24,7 @@ export interface ProcessorSharingStats extends ProcessorSharingQueue {
   readonly variability: number;
 }
 
-export interface ProcessorSharingDistributions {
+interface ProcessorSharingDistributions {
   /** Extra latency from sharing servers with other requests. It's correlated with the service time. */
   readonly added: LatencyDistribution;
   readonly sojourn: LatencyDistribution;

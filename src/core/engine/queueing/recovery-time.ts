@@ -1,4 +1,4 @@
-export interface PostOutageState {
+interface PostOutageState {
   /** Time to process the backlog if nothing else arrives. */
   readonly workMs: number;
   /** Delay of the last request in the component's own queue. Less than `workMs` if some of the backlog is upstream. */

@@ -19,7 +19,7 @@ const times = Array.from({ length: MAX_STEPS + 2 }, (_, index) =>
 );
 const timeAt = (index: number): number => times[index] ?? Number.NaN;
 
-export interface TwoMomentWait {
+interface TwoMomentWait {
   /** Servers that share one queue. */
   readonly servers: number;
   readonly utilization: number;

@@ -26,7 +26,7 @@ type DependencyTerm = { readonly of: readonly Dependency[] } & (
   | { readonly op: "balance"; readonly weights: readonly number[] }
 );
 
-export interface WeightedDependency {
+interface WeightedDependency {
   readonly weight: number;
   readonly needs: Dependency;
 }

@@ -5,7 +5,7 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { type Quorum, quorumsOverlap } from "./quorum-overlap.ts";
 
 /** Latency distributions, in ms, of the four message types in quorum writes and reads. */
-export interface QuorumMessages {
+interface QuorumMessages {
   readonly write: LatencyDistribution;
   readonly ack: LatencyDistribution;
   readonly read: LatencyDistribution;

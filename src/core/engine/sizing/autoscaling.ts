@@ -39,7 +39,7 @@ export function scaledStation(station: Station, busyServers: number): Station {
 }
 
 /** A sudden load increase on an autoscaled component. Rates are per second. */
-export interface LoadStep {
+interface LoadStep {
   readonly instancesBefore: number;
   readonly instancesAfter: number;
   readonly instanceCapacityPerSecond: number;
@@ -50,7 +50,7 @@ export interface LoadStep {
 }
 
 /** The backlog that a load step causes before the new instances are ready. */
-export interface StepResponse {
+interface StepResponse {
   /**
    * Requests queued before scaling: (request rate − old capacity) × reaction time, or 0 if the old capacity is enough.
    */

@@ -19,7 +19,7 @@ export function codeLength(count: number, alphabet: number): number {
 }
 
 /** Bit widths of the fields in a 63-bit Snowflake ID. */
-export interface SnowflakeBits {
+interface SnowflakeBits {
   /** Width of the timestamp, which counts milliseconds since a custom epoch. */
   readonly time: number;
   readonly machine: number;
@@ -29,7 +29,7 @@ export interface SnowflakeBits {
 /** Twitter's layout ("Announcing Snowflake", 2010). */
 export const snowflake: SnowflakeBits = { time: 41, machine: 10, sequence: 12 };
 
-export interface SnowflakeCapacity {
+interface SnowflakeCapacity {
   /** Years (of 365.25 days) until the timestamp overflows. */
   readonly years: number;
   readonly machines: number;

@@ -10,7 +10,7 @@ export const rounding = 1e-9;
 /** With uneven load, the search gives up at this multiple of the count for even load. */
 export const maxSkew = 4;
 
-export interface SizingOptions {
+interface SizingOptions {
   readonly target?: number;
   /** Utilization from work that every instance repeats, such as a replica's writes. It must be below the target. */
   readonly repeated?: number;

@@ -19,7 +19,7 @@ import { queueGroupsOf } from "./queue-groups.ts";
 import { type SolvedFlows, solveFlows } from "./solve-flows.ts";
 
 /** A model whose journeys with a fixed number of users have been converted to request rates at one load. */
-export interface ClosedAtLoad {
+interface ClosedAtLoad {
   readonly prepared: PreparedModel;
   readonly converged: boolean;
 }

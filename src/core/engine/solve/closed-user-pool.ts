@@ -11,7 +11,7 @@ import { buildPoolProblem, type PoolProblem } from "./pools/pool-network-input.t
 import { buildWorkerPool, stationsIn, type WorkerPool } from "./pools/worker-pools.ts";
 import type { PreparedModel, StationWaits } from "./prepared-model.ts";
 
-export interface UserPoolSolution {
+interface UserPoolSolution {
   readonly cyclesPerMs: number;
   readonly waits: ReadonlyMap<number, StationWaits>;
 }

@@ -4,7 +4,7 @@ import type { WaitMoments } from "../queueing/wait-distribution.ts";
 import { QUOTA_PERIOD_MS } from "../simulation/kernel/cpu-budget.ts";
 
 /** The CPU demand on one instance with a quota. `scv` is a squared coefficient of variation. */
-export interface QuotaLoad {
+interface QuotaLoad {
   readonly arrivalsPerMs: number;
   readonly arrivalScv: number;
   /** Mean processing time at full speed. */

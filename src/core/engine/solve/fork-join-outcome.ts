@@ -4,7 +4,7 @@ import { slowestOf } from "../latency/slowest-of.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { failureRatio, mixWeighted, type Outcome, totalSuccessRatio, type WeightedDistribution } from "./outcome.ts";
 
-export interface ForkJoinBranch {
+interface ForkJoinBranch {
   /** Probability that the branch is skipped. */
   readonly absent: number;
   /** Outcome given that the branch runs. */

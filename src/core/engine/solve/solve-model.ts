@@ -8,7 +8,7 @@ import { breakerResults, callResults, limiterResults, routineResults, stationRes
 import { type SolvedFlows, solveFlows, unthrottledFlows } from "./solve-flows.ts";
 import { collectWarnings } from "./warnings.ts";
 
-export interface SolveOptions {
+interface SolveOptions {
   /** If true (the default), also computes each journey's latency breakdown and paths. */
   readonly details?: boolean;
 }

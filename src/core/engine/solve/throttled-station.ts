@@ -20,7 +20,7 @@ export const throttledAccuracy = approximation(
 const MIN_THROTTLED_FRACTION = 1e-3;
 
 /** The times of one request at a station with a CPU quota. */
-export interface QuotaDemand {
+interface QuotaDemand {
   readonly quota: CpuQuota;
   /** The service time that gives the station's capacity, whether its servers or its quota limit that. */
   readonly limitingMs: number;

@@ -7,7 +7,7 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singularsOf } from "#src/core/util/words.ts";
 import { parseName } from "./parse-name.ts";
 
-export interface RecognizedName {
+interface RecognizedName {
   /** ID of the component type, or null if the name doesn't determine one. */
   readonly kind: string | null;
   /** The name with standard spelling and capitalization. */

@@ -29,7 +29,7 @@ interface Branch {
 
 export type StepItem = Step | StepGroup;
 
-export interface SequenceSteps {
+interface SequenceSteps {
   /** The calls that the response waits for. */
   readonly before: readonly StepItem[];
   readonly after: readonly StepItem[];

@@ -11,7 +11,7 @@ import { type LiveNode, shardsDownOf } from "../simulation/live-state.ts";
 import { maxShardColumns, type Topology } from "./shard-diagram-layout.ts";
 
 /** The load on all of a database's primaries, or on all of its replicas. */
-export interface TierLoad {
+interface TierLoad {
   readonly ratePerSecond: number;
   /** The offered utilization of the busiest instance. */
   readonly utilization: number;
@@ -19,7 +19,7 @@ export interface TierLoad {
   readonly shardsDown: number;
 }
 
-export interface DatabaseLoad {
+interface DatabaseLoad {
   readonly primaries: TierLoad;
   /** The rate counts only reads. Null if the database has no replicas. */
   readonly replicas: TierLoad | null;
@@ -128,7 +128,7 @@ export function shardColumns(shares: readonly number[], load: DatabaseLoad | nul
   });
 }
 
-export interface FailoverPlan {
+interface FailoverPlan {
   readonly successor: "replica" | "standby";
   readonly durationMs: number;
 }

@@ -19,11 +19,11 @@ export interface Completion {
   readonly status: "ok" | "failing" | "falling-behind";
 }
 
-export interface JourneyCompletion extends Completion {
+interface JourneyCompletion extends Completion {
   readonly id: string;
 }
 
-export interface RunCompletion {
+interface RunCompletion {
   /** The status is "ok" only if every journey's status is. */
   readonly total: Completion;
   readonly journeys: readonly JourneyCompletion[];

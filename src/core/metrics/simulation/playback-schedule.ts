@@ -1,7 +1,7 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 
-export interface PlaybackSchedule {
+interface PlaybackSchedule {
   /** The effects, each with a start time. */
   readonly effects: readonly ScenarioEffect[];
   readonly seconds: number;

@@ -72,7 +72,7 @@ export type PlanViolation =
   /** Any other limit, such as memory, storage, or the capacity with one instance down. */
   | { readonly of: "limit"; readonly node: string; readonly description: string };
 
-export interface StuckNode {
+interface StuckNode {
   readonly node: string;
   readonly utilization: number | null;
   readonly reason: string;

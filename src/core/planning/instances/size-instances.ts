@@ -25,7 +25,7 @@ import { type Fit, fitLoad, keyOf, meetSlos, missesOf, type Search, type Sizer }
 import { findSloMisses, sloKey } from "../scaling/slo-misses.ts";
 import type { PlanViolation } from "./instance-plan.ts";
 
-export interface InstanceProblem {
+interface InstanceProblem {
   /** Today's design, auto-sized for the planned load. */
   readonly today: Variant;
   /** It has today's counts. */

@@ -48,7 +48,7 @@ export interface Fit {
 }
 
 /** `pressure` is the load divided by the load at which the resource reaches a limit of the sizing policy. */
-export interface PressedNeed extends Need {
+interface PressedNeed extends Need {
   readonly pressure: number;
 }
 

@@ -72,7 +72,7 @@ export interface ScalingStep {
   readonly drafts?: Readonly<Record<"start" | "end", Design>>;
 }
 
-export interface ScalingChange {
+interface ScalingChange {
   /**
    * - `instances`: today's architecture, in which only counts grow.
    * - `architecture`: the changes in `moves`.

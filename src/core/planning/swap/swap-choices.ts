@@ -25,7 +25,7 @@ import { formatNumber } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { onlyCloudOf } from "./only-cloud.ts";
 
-export interface SwapChoice {
+interface SwapChoice {
   /** The name of the product or machine, as shown and as stored in a question. */
   readonly to: string;
   readonly group: "product" | "machine";

@@ -13,7 +13,7 @@ export function isRequiredCall({ mode, optional, condition }: CallFacts): boolea
   return mode === "synchronous" && !optional && condition !== "fallback";
 }
 
-export interface DependentTraffic {
+interface DependentTraffic {
   /** Fraction of each journey's requests, by journey ID. */
   readonly journeys: ReadonlyMap<string, number>;
   readonly perSecond: number;

@@ -18,7 +18,7 @@ export interface AmountField {
   readonly value?: number | null | undefined;
 }
 
-export type ParsedAmount =
+type ParsedAmount =
   /** The value is in the field's unit. `isConverted` is true if the field will display it differently. */
   | { readonly kind: "value"; readonly value: number; readonly isConverted: boolean }
   /** The text is ambiguous, so the user must choose one of these values. */

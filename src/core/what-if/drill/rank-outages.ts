@@ -7,7 +7,7 @@ import type { WhatIf } from "../what-if.ts";
 import { countFailedRequests } from "./describe-recovery.ts";
 
 /** An outage in the ranked list, grouped with equivalent outages. */
-export interface RankedOutage {
+interface RankedOutage {
   readonly consequence: Consequence;
   /** Outages of other components that have the same impact. */
   readonly alike: readonly Consequence[];

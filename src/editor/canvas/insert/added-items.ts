@@ -7,12 +7,12 @@ import { absolutePosition } from "#src/core/design/queries.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { findNearbyObstacles } from "../edges/edge-routes.ts";
 
-export interface PositionedNode {
+interface PositionedNode {
   readonly node: DesignNode;
   readonly box: Box;
 }
 
-export interface PositionedNote {
+interface PositionedNote {
   readonly note: Annotation;
   readonly box: Box;
 }

@@ -1,4 +1,4 @@
-export type SlideCommand = "next" | "previous" | "first" | "last" | "ignore";
+type SlideCommand = "next" | "previous" | "first" | "last" | "ignore";
 
 /** The navigation keys of common slide programs, which clickers also send. */
 const commands: ReadonlyMap<string, SlideCommand> = new Map([

@@ -6,7 +6,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { indexesOf, movePast, type RouteEdit } from "./row-commands.ts";
 
-export type SequencePopup =
+type SequencePopup =
   | { readonly type: "label" | "options"; readonly key: string }
   | { readonly type: "menu"; readonly key: string; readonly point: Position }
   /** Adds a call after the row with `key`, or else at the end. */

@@ -12,7 +12,7 @@ export const additions: ReadonlyMap<string, { readonly setting: string; readonly
   ["read-replica", { setting: "replicasPerShard", noun: "replica" }],
 ]);
 
-export interface DatabaseAddition {
+interface DatabaseAddition {
   /** The undo label and drop hint: "Add a shard to Orders". */
   readonly label: string;
   /** Only the settings that change. */

@@ -65,7 +65,7 @@ export function worstJourneyTraffic(points: readonly SeriesPoint[]): ReadonlyMap
   return latest(isJourneyDown) ?? latest(({ status }) => status !== "ok") ?? new Map();
 }
 
-export interface ChartedJourney {
+interface ChartedJourney {
   readonly id: string;
   /** Null if it's the only journey. */
   readonly name: string | null;

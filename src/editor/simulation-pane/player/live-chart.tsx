@@ -121,7 +121,7 @@ function TimeLabels({ first, totalMs }: { readonly first: FailurePeriod | undefi
   );
 }
 
-export interface ValueAxis {
+interface ValueAxis {
   readonly max: number;
   readonly ticks: readonly number[];
 }

@@ -3,7 +3,7 @@ import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation
 import { appendTo, maxOf, sumBy } from "#src/core/util/collections.ts";
 
 /** A time segment within a waterfall row. */
-export interface TraceSegment {
+interface TraceSegment {
   readonly type: "waiting" | "service" | "delay" | "pause" | "network";
   readonly startMs: number;
   readonly endMs: number;

@@ -103,7 +103,7 @@ function formatOutcome(outcome: SimulatedTrace["outcome"]): string {
   return outcome === "running" ? "in flight" : failureCauseLabels[outcome];
 }
 
-export interface PickedTrace {
+interface PickedTrace {
   /** Stable while the run continues. */
   readonly key: string;
   readonly reason: keyof typeof reasonLabels;

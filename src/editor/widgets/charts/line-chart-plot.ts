@@ -58,7 +58,7 @@ export interface PlotHandle {
   readonly destroy: () => void;
 }
 
-export interface PlotEvents {
+interface PlotEvents {
   readonly onCursor: (index: number | null) => void;
   /** Called with the x value when the user clicks the plot. */
   readonly onPick: ((x: number) => void) | undefined;

@@ -3,7 +3,7 @@ import { type ReactNode, useId } from "react";
 import { VisuallyHidden } from "../visually-hidden.tsx";
 import styles from "./field.module.css";
 
-export interface FieldIds {
+interface FieldIds {
   readonly id: string;
   readonly "aria-describedby": string | undefined;
   readonly "aria-invalid": true | undefined;

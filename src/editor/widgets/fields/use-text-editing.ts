@@ -18,7 +18,7 @@ export type CommitHandler<Args extends readonly unknown[]> =
   | ((...args: Args) => void)
   | ((...args: Args) => string | null);
 
-export interface TextEditingOptions {
+interface TextEditingOptions {
   /** Identifies the field within its `FieldScope`. */
   readonly label: string;
   /** The committed value, as text. */
@@ -34,7 +34,7 @@ export interface TextEditingOptions {
   readonly onLeave?: () => void;
 }
 
-export interface TextEditing {
+interface TextEditing {
   readonly text: string;
   /** The error for rejected text. Undefined while the user is typing. */
   readonly error: string | undefined;

@@ -28,7 +28,7 @@ export interface BackupFileStore {
   write(record: BackupFileRecord | null): Promise<void>;
 }
 
-export interface BackupFileOptions {
+interface BackupFileOptions {
   readonly store: BackupFileStore;
   /** Rejects with an `AbortError` if the user cancels. */
   readonly pick: () => Promise<FileHandle>;
@@ -46,7 +46,7 @@ export interface BackupFileOptions {
   readonly onWritten: () => void;
 }
 
-export interface BackupFile extends BackupFileControls {
+interface BackupFile extends BackupFileControls {
   /** Writes the file if its content has changed since the last write. Never rejects. */
   update(): Promise<void>;
 }

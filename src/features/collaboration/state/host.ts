@@ -39,7 +39,7 @@ export interface Host {
   close(): void;
 }
 
-export interface HostOptions {
+interface HostOptions {
   readonly session: Session;
   readonly transport: Transport;
   readonly kinds: KindDirectory;

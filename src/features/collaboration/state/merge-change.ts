@@ -17,7 +17,7 @@ import type { CollaborativeUndo } from "#src/editor/session/session.ts";
 import { mergeWording } from "#src/io/live-text/merge-wording.ts";
 
 /** The result of applying a change to a design that other users might have edited concurrently. */
-export interface MergeResult {
+interface MergeResult {
   readonly design: Design;
   /** Explains which edits were skipped and why. Null if the entire change was applied. */
   readonly says: string | null;

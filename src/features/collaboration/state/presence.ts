@@ -10,7 +10,7 @@ import { otherMembersOf, presenceChannel, type Transport } from "./transport.ts"
 /** Another participant, with the presence data that their access level allows them to share. */
 export interface RemoteParticipant extends Participant, PresenceUpdate {}
 
-export interface PresenceState {
+interface PresenceState {
   readonly others: readonly RemoteParticipant[];
   /** The ID of the participant whose viewport this user is following. */
   readonly followed: number | null;

@@ -11,7 +11,7 @@ export const chunkBytes = 2 ** 19;
 export const maxChunks = 64;
 const headerBytes = 8;
 
-export interface RoomCiphers {
+interface RoomCiphers {
   readonly outer: Cipher;
   readonly inner: Cipher | null;
 }

@@ -22,7 +22,7 @@ import type { InterviewLog, InterviewLogState } from "./interview-log.ts";
 import { evaluationRequest, type LiveEvaluator } from "./live-evaluator.ts";
 import type { InterviewEngine } from "./ports.ts";
 
-export interface InterviewerStatus {
+interface InterviewerStatus {
   readonly isThinking: boolean;
   /** The step that the candidate must take before the next question. */
   readonly blocker?: string | undefined;

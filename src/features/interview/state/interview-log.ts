@@ -34,7 +34,7 @@ export interface InterviewLog {
   close(): Promise<StoredInterview | null>;
 }
 
-export interface InterviewLogOptions {
+interface InterviewLogOptions {
   readonly stored: StoredInterview;
   readonly isStored: boolean;
   readonly by: string;

@@ -16,7 +16,7 @@ export interface OnCallEngine {
   dispose(): void;
 }
 
-export interface OnCallState {
+interface OnCallState {
   /** Null until the incident starts. */
   readonly view: OnCallView | null;
   readonly problem: string | null;

@@ -19,7 +19,7 @@ import {
 } from "./ports.ts";
 import { hostRoom } from "./room-host.ts";
 
-export interface RemoteInterviewState extends PeerStatus {
+interface RemoteInterviewState extends PeerStatus {
   /** Null if the interview is local to this browser. */
   readonly membership: RoomMembership | null;
   /** Null before the room opens and after it closes. */

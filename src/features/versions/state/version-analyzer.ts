@@ -8,7 +8,7 @@ export type VersionAnalysis =
   | { readonly report: AnalysisReport; readonly hasAllRisks: boolean }
   | { readonly report: null; readonly unavailableReason: string };
 
-export interface VersionAnalyzer {
+interface VersionAnalyzer {
   /**
    * Analyzes designs one at a time. Resolves to null if `isNeeded` returns false when the design's turn starts.
    * `onMetrics` receives the report early if risk checks are still pending.

@@ -4,7 +4,7 @@ import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { Version, VersionHistory, VersionHistoryState } from "#src/features/versions/state/version-history.ts";
 
-export interface VersionsContextValue {
+interface VersionsContextValue {
   readonly versions: VersionHistory;
   /** The editable session. */
   readonly live: Session;

@@ -4,7 +4,7 @@ import type { Variable } from "../workloads/workload.ts";
 
 export type Environment = ReadonlyMap<string, Variable>;
 
-export interface Interpolated {
+interface Interpolated {
   readonly text: string;
   /** True if the text refers to a variable that has neither a value nor a default. */
   readonly isUnset: boolean;

@@ -15,7 +15,7 @@ import { isLineLabel, isMarker, isProse, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";
 import { absorb, isDrawn, isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
 
-export interface Interpretation {
+interface Interpretation {
   /** Each visual's `parent` is the group that it's in. */
   readonly visuals: readonly Visual[];
   readonly links: readonly Link[];

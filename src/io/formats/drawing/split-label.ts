@@ -2,7 +2,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
 
-export interface SplitLabel {
+interface SplitLabel {
   readonly name: string;
   /** The remaining lines, such as a technology or a description. */
   readonly details: readonly string[];

@@ -16,7 +16,7 @@ import { fromNoteHtml } from "./note-html.ts";
 import { childrenOf, type Page } from "./parse-pages.ts";
 import { isArrowhead, parseStyle, readStyle } from "./style-table.ts";
 
-export interface DrawioDrawing extends Drawing {
+interface DrawioDrawing extends Drawing {
   /** The rest of the design file, if Plimsoll exported the page. */
   readonly rest: unknown;
   readonly hiddenLayers: readonly { readonly name: string; readonly line: number }[];

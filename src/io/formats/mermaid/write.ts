@@ -20,7 +20,7 @@ const maxChars = 50_000;
 const links = { solid: "-->", dashed: "-.->", double: "==>", dotted: "-.-o" } as const;
 const plainShapes = { rectangle: ["[", "]"], ellipse: ["((", "))"], diamond: ["{", "}"] } as const;
 
-export interface FlowchartOptions {
+interface FlowchartOptions {
   /** Adds each component's utilization and each connection's rate. */
   readonly hasMetrics?: boolean;
 }

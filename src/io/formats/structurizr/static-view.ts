@@ -7,7 +7,7 @@ import { type Element, lineage, type Relationship, type Workspace } from "./work
 const maxUnrelatedSystems = 20;
 
 /** Returns true for the systems and containers that a view opens to show their children. */
-export type IsExpanded = (element: Element) => boolean;
+type IsExpanded = (element: Element) => boolean;
 
 /** Returns the element that stands for another in a view: the outermost one around it that isn't expanded. */
 function visibleElement(element: Element, isExpanded: IsExpanded): Element {

@@ -3,7 +3,7 @@ import type { SourceLocation } from "../../import/imported-graph.ts";
 import { splitLines } from "../chart/source-lines.ts";
 
 /** One line of the DSL. */
-export interface DslLine {
+interface DslLine {
   /** The tokens without quotes and without the opening brace. */
   readonly tokens: readonly string[];
   readonly opensBlock: boolean;

@@ -8,7 +8,7 @@ export interface SpanNode {
   readonly children: SpanNode[];
 }
 
-export interface SpanForest {
+interface SpanForest {
   readonly roots: readonly SpanNode[];
   /** Number of roots that name a parent which is missing from their trace. */
   readonly orphanCount: number;

@@ -80,7 +80,7 @@ export function serviceKey(name: string): string {
 }
 
 /** The behavior of a service in the traces or the dependency list. */
-export interface ServiceFacts {
+interface ServiceFacts {
   /** The spans in which it starts to handle a request. */
   readonly entries: readonly Span[];
   readonly isCalled: boolean;

@@ -23,7 +23,7 @@ import { svgRoot } from "../svg-root.ts";
 import { baselineAt, num, svgRect, svgText } from "../svg-text.ts";
 import { drawLatencies, drawLatencyHeader } from "./draw-latencies.ts";
 
-export interface SequenceStyle {
+interface SequenceStyle {
   readonly theme: keyof typeof palettes;
   readonly logos?: Logos | undefined;
 }

@@ -232,7 +232,7 @@ class DependencyBuilder {
 }
 
 /** A call to a partitioned node at which one request can need several shards. */
-export interface MultiKeyCall {
+interface MultiKeyCall {
   readonly node: number;
   /** The probability that the call needs a given shard. */
   readonly shardFraction: number;

@@ -43,7 +43,7 @@ interface OutageDetails {
   combined(isBrief: boolean): CombinedOutages;
 }
 
-export interface CombinedOutages {
+interface CombinedOutages {
   readonly design: Omit<DesignOutageReport, "improvements">;
   /** Availability gains from adding one instance or standby, largest first. */
   readonly improvements: readonly Improvement[];

@@ -10,7 +10,7 @@ import { failureComponentOf, type KeyScope, nodeFailures, unitReliabilityOf } fr
 import { type OutageComponent, type ReplicaFailover, replicasUnderSla } from "./replica-failovers.ts";
 
 /** Nodes that can replace each other, and the failures that take all of them down at once (common-cause failures). */
-export interface RedundancyGroup {
+interface RedundancyGroup {
   readonly nodes: readonly ResolvedNode[];
   readonly commonCause: FailureMetrics;
 }

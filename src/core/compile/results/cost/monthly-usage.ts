@@ -45,7 +45,7 @@ export function visitsByJourney(
   return visits;
 }
 
-export interface NodeMonthlyUsage {
+interface NodeMonthlyUsage {
   readonly node: ResolvedNode;
   readonly month: BilledUsage;
 }

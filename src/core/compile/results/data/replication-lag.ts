@@ -27,7 +27,7 @@ const unboundedLag: Percentiles = { mean: null, p50: null, p90: null, p95: null,
 const zeroLag: Percentiles = { mean: 0, p50: 0, p90: 0, p95: 0, p99: 0, p999: 0 };
 
 /** A replica's report and lag distribution, which downstream replicas add to their own lag. */
-export interface ReplicaLag {
+interface ReplicaLag {
   readonly report: ReplicaReport;
   /** The lag distribution. Null if the replica is synchronous or is falling behind. */
   readonly distribution: LatencyDistribution | null;

@@ -3,7 +3,7 @@ import { checklistRule } from "../checklist-rule.ts";
 import { degrades, fails } from "../failure-impact.ts";
 
 /** Settings that describe how the design integrates with a third-party service. */
-export interface IntegrationSettings {
+interface IntegrationSettings {
   readonly interfaceVersion: "not-stated" | "pinned" | "current";
   readonly answerChecks: "not-stated" | "checked" | "trusted";
 }

@@ -2,7 +2,7 @@ import type { EjectionResult } from "#src/core/engine/model/solution.ts";
 import { type Ejection, maxEjected } from "#src/core/engine/model/upstream.ts";
 
 /** Identical instances behind a proxy that ejects them. */
-export interface EjectionLoad {
+interface EjectionLoad {
   readonly ejection: Ejection;
   readonly instances: number;
   /** The proxy ignores ejections if fewer instances than this are left. 0 if it never does. */

@@ -3,7 +3,7 @@ import { logGamma, upperIncompleteGammaRatio } from "#src/core/engine/latency/in
 import { bisect } from "#src/core/util/numbers.ts";
 
 /** Random load imbalance among the n targets of a consistent hash ring. Loads are multiples of the mean load. */
-export interface HashRingImbalance {
+interface HashRingImbalance {
   /** Coefficient of variation of one target's load: √((n − 1)/(nv + 1)) for n targets with v virtual nodes each. */
   readonly variation: number;
   /** Expected load of the busiest target. */

@@ -28,7 +28,7 @@ const OBSERVATIONS = 512;
 export const FIRST_CHECK_FRACTION = 1 / 8;
 
 /** The plan fields that determine a run's phases. */
-export type RunSchedule = Pick<SimulationPlan, "durationMs" | "warmUpMs" | "timeline">;
+type RunSchedule = Pick<SimulationPlan, "durationMs" | "warmUpMs" | "timeline">;
 
 /**
  * Determines the warm-up and measurement phases of a run. A fixed warm-up needs only one phase. Otherwise, the run

@@ -12,7 +12,7 @@ import { computeSaturationLoads, findMaxLoad } from "./saturation-loads.ts";
 const ROUNDING = 1e-9;
 
 /** Request rates at peak load if every call used all its attempts. */
-export interface MaxRetryFlows {
+interface MaxRetryFlows {
   readonly conditions: OutcomeProbabilities;
   readonly traffic: Traffic;
 }

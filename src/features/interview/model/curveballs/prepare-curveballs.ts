@@ -45,7 +45,7 @@ export function prepareCurveballs(analyzed: AnalyzedDesign, { curveBalls }: Ques
   return [...filled, ...generic];
 }
 
-export interface FailureRequest extends AnalysisRequest {
+interface FailureRequest extends AnalysisRequest {
   readonly nodeId: string;
   readonly type: "down" | "slow";
 }

@@ -7,7 +7,7 @@ import type { PromptState, QuestionState } from "../round/prompt-state.ts";
 import { deepDivesOf, hasBranches } from "./deep-dive-state.ts";
 
 /** A topic's three questions, as far as they've been asked. */
-export type DeepDiveProgress = Readonly<Record<"prompt" | "approach" | "followUp", QuestionState | undefined>>;
+type DeepDiveProgress = Readonly<Record<"prompt" | "approach" | "followUp", QuestionState | undefined>>;
 
 const shared = { dimension: "reasons", weight: 1, worked: "", about: [], shows: [], supposed: [] } as const;
 

@@ -10,7 +10,7 @@ import { fillsAny, isSharedRole, sharedRoles } from "./roles/shared-roles.ts";
 import type { JourneyPath, RoleMatch } from "./sketch-reading.ts";
 
 /** A component that matches a pattern, or the shards or replicas that its settings define. */
-export interface MatchedNode extends DesignNode {
+interface MatchedNode extends DesignNode {
   /** The number of components that it would take to draw the match. */
   readonly count: number;
   /** True if the match is each shard of a database, not the database as a whole. */

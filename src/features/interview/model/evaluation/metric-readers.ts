@@ -12,7 +12,7 @@ import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { declaredRolesIn, matchNodes, pathOf } from "./match-nodes.ts";
 
 /** A metric value and the nodes and journeys that it comes from. */
-export interface MetricReading {
+interface MetricReading {
   /** Null if the metric grows without bound or never stabilizes. */
   readonly value: number | null;
   /** IDs of the nodes and journeys that the value comes from. Empty if the metric doesn't apply to this design. */

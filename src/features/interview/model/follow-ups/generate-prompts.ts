@@ -34,7 +34,7 @@ export const probes: readonly Probe[] = [
 ];
 
 /** A follow-up question with its minimum seniority level. */
-export interface EligibleQuestion {
+interface EligibleQuestion {
   readonly followUp: FollowUpQuestion;
   readonly from: Level;
 }

@@ -17,7 +17,7 @@ import {
 } from "./on-call-types.ts";
 import { targetName } from "./target-name.ts";
 
-export interface IncidentHistory extends Pick<OnCallView, "readings" | "repairs" | "healthySinceMs"> {
+interface IncidentHistory extends Pick<OnCallView, "readings" | "repairs" | "healthySinceMs"> {
   readonly design: Design;
   readonly fault: ScenarioEffect;
   readonly samples: readonly Sample[];

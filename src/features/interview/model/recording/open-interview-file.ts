@@ -8,7 +8,7 @@ import { readQuestion } from "../questions/read-question.ts";
 import { readRecording } from "./read-recording.ts";
 import type { Recording } from "./recording.ts";
 
-export type InterviewFile = { readonly recording: Recording } | { readonly question: Question };
+type InterviewFile = { readonly recording: Recording } | { readonly question: Question };
 
 /** Parses a recording or question file in any encoding that design files support. */
 export function openInterviewFile(bytes: Uint8Array): Result<InterviewFile, readonly Problem[]> {
