@@ -1,3 +1,4 @@
+import { detectionMsOf } from "#src/core/component-api/health-checks.ts";
 import { checklistRule } from "#src/core/component-api/rules/checklist-rule.ts";
 import { failureMinutesPerYear, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { type FailureRule, solveWhatIf, type WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
@@ -37,7 +38,7 @@ export const shallowHealthCheckRule = checklistRule<LoadBalancerSettings>({
     // Passive ejection removes an instance whose requests time out.
     if (settings.ejectAfterFailures > 0) return null;
     const perInstance = node.metrics.arrivalsPerSecond / instances;
-    const detectionMs = settings.healthCheckIntervalMs * settings.failedChecks;
+    const detectionMs = detectionMsOf(settings);
     const mtbfHours = minOf(targetsOf(node), ({ to }) => Number(to.settings["mtbfHours"]));
     return {
       title: `${node.name} can't detect a hung instance`,

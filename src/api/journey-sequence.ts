@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { throwInvalidValue } from "./design-error.ts";
 
 const maxListed = 20;
@@ -25,7 +26,7 @@ export function journeySequence(design: Design, text: unknown, { journeys }: Rou
   }
 
   return (
-    journeys.find(({ id }) => id === matches[0]?.id)?.flow?.sequence ??
+    findById(journeys, matches[0]?.id)?.flow?.sequence ??
     throwInvalidValue("journey", `${JSON.stringify(text)} wasn't analyzed`, "a journey that the analysis includes")
   );
 }

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from "react";
 import { type HomePage, homePages } from "#src/editor/home/home-pages.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { repairFragment } from "#src/io/share-link/repair-fragment.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 
@@ -111,8 +112,7 @@ function subscribe(listener: () => void): () => void {
       history.replaceState(null, "", cached.hash);
     listener();
   }
-  window.addEventListener("hashchange", onHashChange);
-  return () => window.removeEventListener("hashchange", onHashChange);
+  return listen(window, "hashchange", onHashChange);
 }
 
 let cached: { readonly hash: string; readonly route: Route } | null = null;

@@ -1,6 +1,7 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { ImportDialog, type UpdateOffer } from "#src/editor/import/import-dialog.tsx";
 import { createImportDraft, type ImportDraftOptions } from "#src/editor/import/import-draft.ts";
@@ -63,7 +64,7 @@ function isEmpty(design: Design | null): boolean {
   if (design === null) return false;
   const { requirements, ...others } = design;
   const hasRecords = Object.values(others).some((value) => value instanceof Map && value.size > 0);
-  return !hasRecords && Object.keys(requirements).length === 0;
+  return !hasRecords && !hasKeys(requirements);
 }
 
 function offerOf({ session, refusal }: UpdateTarget): UpdateOffer {

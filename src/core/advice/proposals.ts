@@ -19,6 +19,7 @@ import { groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { VariantBudget } from "#src/core/what-if/variant.ts";
 
@@ -69,7 +70,7 @@ function planWithin(budget: VariantBudget, { design, catalog, report }: SolvedSt
   const steps = planInstances(withAutoSizes(design, catalog), catalog, { load: report.load });
   for (; budget.remaining - plannerStepCost >= floor; budget.take(plannerStepCost)) {
     const step = steps.next();
-    if (step.done) return step.value.ok ? step.value.value : null;
+    if (step.done) return valueOrNull(step.value);
   }
   return null;
 }

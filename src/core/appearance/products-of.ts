@@ -6,7 +6,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { descending, unique } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, unique } from "#src/core/util/collections.ts";
 
 /** Returns the products that a component runs, best match first. A product in its name overrides the stored one. */
 export function productsOf(node: DesignNode, kind: ComponentKind): readonly string[] {
@@ -61,14 +61,11 @@ const productsByKind = new Map<string, readonly string[]>();
 
 /** Returns the known products for a component type, in alphabetical order. */
 export function productsOfKind({ id }: ComponentKind): readonly string[] {
-  let products = productsByKind.get(id);
-  if (products === undefined) {
+  return getOrCreate(productsByKind, id, () => {
     const kinds = [id, ...(relatedKinds[id] ?? [])];
     const entries = nameEntries.filter(({ kind, nameClass }) => nameClass === "product" && kinds.includes(kind));
-    products = unique(entries.map(({ spelling }) => spelling)).sort((first, second) =>
+    return unique(entries.map(({ spelling }) => spelling)).sort((first, second) =>
       first.toLowerCase() < second.toLowerCase() ? -1 : 1,
     );
-    productsByKind.set(id, products);
-  }
-  return products;
+  });
 }

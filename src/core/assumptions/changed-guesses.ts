@@ -1,7 +1,7 @@
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { connectionName } from "#src/core/design/names.ts";
 import { journeysByNode } from "#src/core/inference/check-traffic.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -40,7 +40,7 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
     );
     if (journeys.every((journey) => sameJson(effectOn(old, journey), effectOn(edge, journey)))) return [];
     const label = formatGuessedTraffic(after, guessedTraffic(after, edge, undefined)) || "every request";
-    return { subject: `${nodeName(after, edge.source)} → ${nodeName(after, edge.target)}`, label };
+    return { subject: connectionName(after, edge), label };
   };
   const edges = [...after.edges.values()];
   const connections = edges.filter(({ id }) => isUntouched("edges", id)).flatMap(changedGuess);

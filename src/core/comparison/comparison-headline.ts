@@ -1,8 +1,9 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
-import { findById, groupBy, maxBy } from "#src/core/util/collections.ts";
+import { findById, maxBy } from "#src/core/util/collections.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -88,7 +89,7 @@ function describeEffect(
 /** Names the components that lost their traffic because no path from a client leads to them anymore. */
 function findDisconnectedNames(before: ComparedVersion, after: ComparedVersion): readonly string[] {
   const { design } = after;
-  const outgoing = groupBy(design.edges.values(), ({ source }) => source);
+  const outgoing = groupEdgesBySource(design);
   const clients = [...before.design.journeys.values(), ...design.journeys.values()].map(({ source }) => source);
   const reached = reachableFrom(clients, (id) => outgoing.get(id)?.map(({ target }) => target));
   return findIdledNodes(before, after).flatMap((id) => (reached.has(id) ? [] : nodeName(design, id)));

@@ -4,7 +4,7 @@ import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import { severityLimits } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { edgesFrom } from "#src/core/design/queries.ts";
+import { edgesFrom, journeySources } from "#src/core/design/queries.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { isRestatedBy, risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
@@ -176,7 +176,7 @@ function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): Re
   const nodesOnWorkingJourneys = new Set(
     report.journeys.flatMap((journey) => (steadySuccessRatio(journey) > 0 ? journeyNodeIds(journey) : [])),
   );
-  const sources = new Set([...design.journeys.values()].map(({ source }) => source));
+  const sources = new Set(journeySources(design));
   const nodesOnFailedJourneys = findReachableNodes(
     design,
     report.journeys.filter((journey) => steadySuccessRatio(journey) === 0),

@@ -1,7 +1,7 @@
 import { formatCallDetails } from "#src/core/assumptions/guessed-traffic.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
 import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -18,7 +18,7 @@ export function findJourneyChanges({ before, after }: VersionPair): readonly Des
       .filter(({ id }) => !other.journeys.has(id))
       .map((journey) => ({
         changeType,
-        subject: displayName(journey),
+        subject: recordName(journey),
         description: `journey from ${nodeName(design, journey.source)}, ${formatTraffic(design, journey)}`,
         elementIds: [],
       }));
@@ -31,12 +31,10 @@ export function findJourneyChanges({ before, after }: VersionPair): readonly Des
         previous === undefined || previous === journey ? [] : describeJourneyChanges(previous, journey, earlier, later);
       return changes.length === 0
         ? []
-        : [{ changeType: "changed", subject: displayName(journey), description: changes.join(", "), elementIds: [] }];
+        : [{ changeType: "changed", subject: recordName(journey), description: changes.join(", "), elementIds: [] }];
     }),
   ];
 }
-
-const displayName = ({ id, name = id }: Journey): string => name;
 
 function formatTraffic(design: Design, journey: Journey): string {
   return journey.users === undefined
@@ -67,7 +65,7 @@ const settingFormatters: readonly ((journey: Journey, design: Design) => string)
 
 function describeJourneyChanges(previous: Journey, current: Journey, before: Design, after: Design): readonly string[] {
   return [
-    ...(displayName(previous) === displayName(current) ? [] : [`renamed from ${displayName(previous)}`]),
+    ...(recordName(previous) === recordName(current) ? [] : [`renamed from ${recordName(previous)}`]),
     ...settingFormatters.flatMap((format) => {
       const [earlier, later] = [format(previous, before), format(current, after)];
       return earlier === later ? [] : [`${earlier === "" ? "none" : earlier} → ${later === "" ? "none" : later}`];

@@ -2,8 +2,8 @@ import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -34,7 +34,7 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
         : [
             {
               changeType: "changed",
-              subject: displayName(node),
+              subject: recordName(node),
               description: changes.join(", "),
               ...(isSwap && { markerText: machine }),
               elementIds: [node.id],
@@ -44,8 +44,6 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
   ];
 }
 
-const displayName = ({ id, name = id }: DesignNode): string => name;
-
 /** Describes a component that exists in only one of the designs. */
 function describeAddedOrRemoved(
   changeType: "new" | "gone",
@@ -54,10 +52,9 @@ function describeAddedOrRemoved(
   { catalog }: VersionPair,
 ): DesignChange {
   const kind = catalog.get(node.kind);
-  const base = { changeType, subject: displayName(node), elementIds: [node.id] };
+  const base = { changeType, subject: recordName(node), elementIds: [node.id] };
   if (kind === undefined) return { ...base, description: "" };
-  const hitRatio =
-    report?.nodes.find(({ id }) => id === node.id)?.cache?.hitRatio ?? kind.hitRatio(node.settings ?? {}) ?? 0;
+  const hitRatio = findById(report?.nodes, node.id)?.cache?.hitRatio ?? kind.hitRatio(node.settings ?? {}) ?? 0;
   if (changeType === "new" && kind.category === "cache" && hitRatio > 0)
     return { ...base, description: `serves ${formatFraction(hitRatio)} reads`, isSentence: true };
   return { ...base, description: describeType(kind, nodeCaption(node, kind)) };
@@ -81,7 +78,7 @@ function describeNodeChanges(
   { before, after, catalog }: VersionPair,
 ): readonly string[] {
   const kind = catalog.get(current.kind);
-  const renamed = displayName(previous) === displayName(current) ? [] : [`renamed from ${displayName(previous)}`];
+  const renamed = recordName(previous) === recordName(current) ? [] : [`renamed from ${recordName(previous)}`];
   const settingsOf = (node: DesignNode) => ({
     ...(kind && displayedSettings(kind, node.settings)),
     ...(kind && isAutoSized(node, kind) && { instances: "auto" }),

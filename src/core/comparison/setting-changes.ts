@@ -1,5 +1,6 @@
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatDistribution, formatSetting } from "#src/core/metrics/text/format-setting.ts";
+import { isObject } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -29,7 +30,7 @@ function describeSettingChange(field: Field, previous: unknown, current: unknown
 
 /** Whether a value is an object that has no short description. */
 function isCompound(value: unknown): boolean {
-  return typeof value === "object" && value !== null && formatDistribution(value) === null;
+  return isObject(value) && formatDistribution(value) === null;
 }
 
 function formatValue({ unit, choices = [] }: Field, value: unknown): string {

@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { ascending, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isBypassable } from "./link/failed-targets.ts";
 import { visitContext } from "./link/visit-context.ts";
 import { edgesForJourney } from "./resolve/call-conditions.ts";
@@ -199,6 +200,6 @@ function withShares(
     .filter((call) => !idle.some(({ edge }) => edge.id === call.edge))
     .map((call) => {
       const share = shares.get(call.edge) ?? 0;
-      return share > 0 && share < 1 ? { ...call, calls: Number(share.toPrecision(12)) } : call;
+      return share > 0 && share < 1 ? { ...call, calls: roundToDigits(share, 12) } : call;
     });
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { ComponentKind, Preset } from "./kind.ts";
 
@@ -16,15 +17,14 @@ export function findPresets(kinds: Iterable<ComponentKind>, text: string): reado
 }
 
 function indexOf(kind: ComponentKind): ReadonlyMap<string, PresetMatch> {
-  const cached = indexes.get(kind);
-  if (cached !== undefined) return cached;
-  const index = new Map<string, PresetMatch>();
-  for (const preset of kind.presets) {
-    for (const title of preset.formerTitles ?? [])
-      index.set(normalizeForSearch(title), { kind, preset, by: "former-title" });
-    index.set(normalizeForSearch(preset.title), { kind, preset, by: "title" });
-    index.set(preset.id, { kind, preset, by: "id" });
-  }
-  indexes.set(kind, index);
-  return index;
+  return getOrCreate(indexes, kind, () => {
+    const index = new Map<string, PresetMatch>();
+    for (const preset of kind.presets) {
+      for (const title of preset.formerTitles ?? [])
+        index.set(normalizeForSearch(title), { kind, preset, by: "former-title" });
+      index.set(normalizeForSearch(preset.title), { kind, preset, by: "title" });
+      index.set(preset.id, { kind, preset, by: "id" });
+    }
+    return index;
+  });
 }

@@ -1,4 +1,4 @@
-import { excluding, sum } from "#src/core/util/collections.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
 import type { Design, DesignImage, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
@@ -10,7 +10,7 @@ function imageBytes({ data }: Pick<DesignImage, "data">): number {
 }
 
 export function totalImageBytes(images: Iterable<DesignImage>): number {
-  return sum([...images].map(imageBytes));
+  return sumBy([...images], imageBytes);
 }
 
 /** Formats a size such as "300 kB" or "1.4 MB", rounding up. */

@@ -1,9 +1,10 @@
+import { isObject } from "#src/core/util/collections.ts";
 import type { JsonValue } from "./document.ts";
 import { limits } from "./limits.ts";
 
 /** Returns true for an object literal or a null-prototype object, and false for arrays and class instances. */
 export function isPlainRecord(value: unknown): value is Record<string, unknown> {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  if (!isObject(value) || Array.isArray(value)) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
@@ -47,7 +48,7 @@ function cloneJson(value: unknown, path: readonly (string | number)[], errors: J
 }
 
 /** The reason that a value is unsafe to validate: it's too deep, too large, or contains a `__proto__` key. */
-export type ScanViolation = {
+type ScanViolation = {
   readonly path: readonly (string | number)[];
   readonly reason: "deep" | "large" | "reserved-key";
 };
@@ -74,7 +75,7 @@ export function scanValue(root: unknown, maxValues: number = limits.values): Sca
     count += 1;
     if (count > maxValues) return { path: [], reason: "large" };
     const { value } = entry;
-    if (typeof value !== "object" || value === null) continue;
+    if (!isObject(value)) continue;
     if (entry.depth >= limits.depth) return { path: pathOf(entry), reason: "deep" };
     const keys = Array.isArray(value) ? [...value.keys()] : Object.keys(value);
     if (count + keys.length > maxValues) return { path: [], reason: "large" };

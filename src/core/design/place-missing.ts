@@ -1,9 +1,8 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignNode } from "./document.ts";
 import type { IsContainer } from "./kind-directory.ts";
 import type { Placement } from "./layout/grid-layout.ts";
 import { PlacementDraft } from "./layout/placement-draft.ts";
-import { needsLayout } from "./queries.ts";
+import { groupNodesByParent, needsLayout } from "./queries.ts";
 import { visibleSubset } from "./views/view.ts";
 
 /**
@@ -15,7 +14,7 @@ export function placeMissing(diagram: Design, isContainer: IsContainer = () => f
   const draft = new PlacementDraft(isContainer);
   const { positions, sizes } = draft;
   if (!needsLayout(design)) return { positions, sizes };
-  const childrenById = groupBy(design.nodes.values(), ({ parent }) => parent);
+  const childrenById = groupNodesByParent(design);
   // The nodes that have a position, or contain one that does.
   const anchored = new Set<string>();
   for (const { id, position } of design.nodes.values()) if (position !== undefined) anchored.add(id);

@@ -1,7 +1,7 @@
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Annotation, Design, DesignNode, Position } from "./document.ts";
 import type { Size } from "./geometry/box.ts";
-import { canvasItem } from "./queries.ts";
+import { canvasItem, canvasItems } from "./queries.ts";
 
 export interface Placements {
   /** New positions by node or annotation ID, relative to each item's container. */
@@ -26,7 +26,7 @@ export function withPlacements(design: Design, { positions, sizes }: Placements)
 /** Returns the positions and sizes that differ between two versions of a design. */
 export function placementBetween(before: Design, after: Design): Required<Placements> {
   const [positions, sizes] = [new Map<string, Position>(), new Map<string, Size>()];
-  for (const { id, position, size } of [...after.nodes.values(), ...after.annotations.values()]) {
+  for (const { id, position, size } of canvasItems(after)) {
     const old = canvasItem(before, id);
     if (position && !sameJson(position, old?.position)) positions.set(id, position);
     if (size && !sameJson(size, old?.size)) sizes.set(id, size);

@@ -12,7 +12,7 @@ export function childrenOf(design: Design, container: string | null): DesignNode
 
 /** Returns the IDs of a container's descendants in breadth-first order. */
 export function descendantsOf(design: Design, container: string): string[] {
-  const byParent = groupBy(design.nodes.values(), ({ parent }) => parent);
+  const byParent = groupNodesByParent(design);
   return [...reachableFrom([container], (parent) => byParent.get(parent)?.map(({ id }) => id))].slice(1);
 }
 
@@ -58,7 +58,7 @@ export function anchorIdOf(item: { readonly parent?: string; readonly pinnedTo?:
  * no position yet. An arrow's position defaults to (0, 0).
  */
 export function absolutePosition(design: Design, id: string): Position | null {
-  let item: DesignNode | Annotation | undefined = design.nodes.get(id) ?? design.annotations.get(id);
+  let item: DesignNode | Annotation | undefined = canvasItem(design, id);
   let x = 0;
   let y = 0;
   const seen = new Set<string>();
@@ -86,7 +86,7 @@ export function isLocked(design: Design, id: string): boolean {
 /** Returns the IDs of the items that the user can't delete: locked items, and the groups that contain them. */
 export function undeletableItems(design: Design): ReadonlySet<string> {
   const ids = new Set<string>();
-  for (const item of [...design.nodes.values(), ...design.annotations.values()]) {
+  for (const item of canvasItems(design)) {
     if (item.locked !== true) continue;
     ids.add(item.id);
     const anchor = anchorIdOf(item);
@@ -150,4 +150,21 @@ export function canvasItemCount({ nodes, annotations }: Pick<Design, "nodes" | "
 
 export function isCacheCondition(condition: unknown): condition is "hit" | "miss" {
   return condition === "hit" || condition === "miss";
+}
+
+export function canvasItems({ nodes, annotations }: Design): (DesignNode | Annotation)[] {
+  return [...nodes.values(), ...annotations.values()];
+}
+
+/** Returns the ID of each journey's first node. An ID repeats if its node starts several journeys. */
+export function journeySources({ journeys }: Design): string[] {
+  return [...journeys.values()].map(({ source }) => source);
+}
+
+export function groupEdgesBySource({ edges }: Design): Map<string, DesignEdge[]> {
+  return groupBy(edges.values(), ({ source }) => source);
+}
+
+export function groupNodesByParent({ nodes }: Design): Map<string | undefined, DesignNode[]> {
+  return groupBy(nodes.values(), ({ parent }) => parent);
 }

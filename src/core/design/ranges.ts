@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { hasKeys } from "#src/core/util/collections.ts";
+import { hasKeys, isObject } from "#src/core/util/collections.ts";
 import type { DesignEdge, DesignNode, Journey, Ranges, SettingRange } from "./document.ts";
 import { edgeSettingFields, edgeSettingsSchema } from "./edge-settings.ts";
 import type { KindDirectory } from "./kind-directory.ts";
@@ -17,7 +17,7 @@ export const edgeNumberSettings: readonly string[] = edgeSettingFields
  */
 export function edgeNumberOf(settings: unknown, name: string): number | null | undefined {
   if (!edgeNumberSettings.includes(name)) return undefined;
-  const explicit = typeof settings === "object" && settings !== null ? Reflect.get(settings, name) : undefined;
+  const explicit = isObject(settings) ? Reflect.get(settings, name) : undefined;
   const value = explicit ?? edgeSettingFields.find((field) => field.name === name)?.defaultValue;
   return typeof value === "number" ? value : null;
 }
@@ -88,6 +88,6 @@ export function checkRangeBound(
   bound: number,
   kinds: KindDirectory,
 ) {
-  const explicit = typeof settings === "object" && settings !== null ? settings : {};
+  const explicit = isObject(settings) ? settings : {};
   return kinds.checkSettings(kind, { ...explicit, [name]: bound }).filter((error) => error.path[0] === name);
 }

@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import { isPlainRecord } from "./json-value.ts";
 
 /** The structure that a schema describes: an object's entries, an array's item, or a leaf. */
@@ -10,7 +11,7 @@ const leaf: Structure = { type: "leaf" };
 
 /** Unwraps pipes, optional wrappers, and lazy schemas. A lazy schema is resolved with the value, as in validation. */
 export function structureOf(schema: unknown, value: unknown): Structure {
-  if (typeof schema !== "object" || schema === null) return leaf;
+  if (!isObject(schema)) return leaf;
   const pipe: unknown = Reflect.get(schema, "pipe");
   if (Array.isArray(pipe)) {
     for (const item of pipe) {

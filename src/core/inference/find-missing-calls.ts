@@ -1,5 +1,5 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { isSubset, keyBy, onlyItem } from "#src/core/util/collections.ts";
+import { isSubset, keyBy, maxOf, onlyItem } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isBackingKind } from "./sketch.ts";
 import { hasTier, isApplication, isBackingService, type Tier } from "./tiers.ts";
@@ -23,7 +23,7 @@ interface Vertex extends Component {
 
 type Call = Pick<DesignEdge, "source" | "target">;
 
-export interface MissingCall extends Call {
+interface MissingCall extends Call {
   readonly reason: string;
   /** False if the source is only one of several plausible callers. */
   readonly isLikely: boolean;
@@ -106,7 +106,7 @@ function findCandidates(target: Vertex, others: readonly Vertex[]): readonly Ver
       ? unconsumed
       : others.filter((node) => node.tier !== "worker" && writers.includes(node));
   }
-  const innermost = Math.max(...fronts.map(depthOf));
+  const innermost = maxOf(fronts, depthOf);
   return fronts.filter((front) => depthOf(front) === innermost);
 }
 

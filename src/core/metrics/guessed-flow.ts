@@ -1,4 +1,5 @@
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { journeySources } from "#src/core/design/queries.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 
@@ -24,7 +25,7 @@ const topics = {
 export function guessedFlowOf(design: Design, report: Pick<HeadlineReport, "edges" | "verdict">): GuessedFlow {
   const marked = (ids: readonly string[], mark: DesignNode["unconfirmed"]) =>
     lookUpAll(design.nodes, ids).filter(({ unconfirmed }) => unconfirmed === mark);
-  const senders = marked(unique([...design.journeys.values()].map(({ source }) => source)), "rate");
+  const senders = marked(unique(journeySources(design)), "rate");
   const { reached, unreached } = report.verdict.coverage;
   const uncalled = marked(reached > 0 ? unreached : [], "caller");
   const used = report.edges.filter(({ callsPerSecond }) => callsPerSecond > 0);

@@ -4,6 +4,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
 import type { Offer } from "./remedy.ts";
 import { isEventual, isRead, journeysOf, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
@@ -108,10 +109,10 @@ function entryEdges(context: RemedyContext, origin: ResolvedNode, journey: Journ
 
 /** Returns the first components behind an edge that serve a journey themselves. */
 function originsBehind(context: RemedyContext, entry: ResolvedEdge, journey: Journey): readonly ResolvedNode[] {
-  const reached = new Set([entry.target]);
-  for (const node of reached) {
-    for (const edge of forwards(node) ? context.outgoing(node) : [])
-      if (!edge.isAdmissionCheck && carries(context, edge, journey)) reached.add(edge.target);
-  }
+  const reached = reachableFrom([entry.target], (node) =>
+    (forwards(node) ? context.outgoing(node) : [])
+      .filter((edge) => !edge.isAdmissionCheck && carries(context, edge, journey))
+      .map(({ target }) => target),
+  );
   return [...reached].filter((node) => !forwards(node));
 }

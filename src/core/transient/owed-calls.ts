@@ -1,6 +1,7 @@
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { addTo } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 
 /** A call that only some of a consumer's messages make. */
 export interface PartialCall {
@@ -36,7 +37,7 @@ export class OwedCalls {
 
   /** Returns the extra calls that each message from the backlog makes. */
   perMessage(edge: string): number {
-    return this.#backlog > 0 ? (this.#owed.get(edge) ?? 0) / this.#backlog : 0;
+    return ratioOrZero(this.#owed.get(edge) ?? 0, this.#backlog);
   }
 
   /** @param added The extra calls that the step's failed messages need. */

@@ -1,4 +1,4 @@
-import { isObject } from "./collections.ts";
+import { isObject, keyBy } from "./collections.ts";
 
 /**
  * Returns `after`, reusing every unchanged subtree of `before`, so that only changed views re-render. Array items are
@@ -30,7 +30,7 @@ function shareValue(before: unknown, after: unknown): unknown {
 
 function shareArray(before: readonly unknown[], after: readonly unknown[]): readonly unknown[] {
   const hasSameOrder = after.every((item, index) => idOf(item) === idOf(before[index]));
-  const byId = hasSameOrder ? null : new Map(before.map((item) => [idOf(item), item]));
+  const byId = hasSameOrder ? null : keyBy(before, idOf);
   const result = after.map((item, index) => {
     const id = idOf(item);
     return shareValue(byId === null || id === undefined ? before[index] : byId.get(id), item);

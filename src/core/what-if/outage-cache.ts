@@ -2,7 +2,7 @@ import { outgoingEdges, type ResolvedDesign, type ResolvedNode } from "#src/core
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, isObject } from "#src/core/util/collections.ts";
 import { noImpact } from "./assess-outage.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
@@ -108,7 +108,7 @@ function canonicalSettings(
 ): unknown {
   const { of, calls, work, ...rest } = settings;
   const byIndex = (amounts: typeof calls) =>
-    typeof amounts === "object" && amounts !== null
+    isObject(amounts)
       ? Object.entries(amounts)
           .map(([id, amount]) => [journeys.get(id) ?? -1, amount])
           .filter(([index]) => index !== -1)

@@ -1,5 +1,6 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-design.ts";
+import { journeySources } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -99,7 +100,7 @@ export function* assessOutages(
   const outages = selectBusiestOutages(baseline, all, first);
   const targetIds = new Set(outages.map(({ target }) => target));
   const { nodes, design } = resolved;
-  const sources = new Set([...design.journeys.values()].map(({ source }) => source));
+  const sources = new Set(journeySources(design));
   // Skip nodes where a journey starts, because removing one also removes its traffic.
   const removalCandidates = nodes.filter(({ kind, node: { id } }) => {
     const isSelected = withSpared && (outages.length === allOutages.length || targetIds.has(id));

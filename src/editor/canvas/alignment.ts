@@ -1,4 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
+import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 
 export interface Guide {
@@ -52,7 +53,7 @@ function alignAxis(
     snapPointsOf(other, axis).some((snapPoint) => Math.abs(snapPoint - at) < 0.5),
   );
   const spans = [moved, ...aligned].map((member) =>
-    axis === "x" ? [member.y, member.y + member.height] : [member.x, member.x + member.width],
+    axis === "x" ? [member.y, bottomOf(member)] : [member.x, rightOf(member)],
   );
   const guide = { axis, at, from: Math.min(...spans.flat()), to: Math.max(...spans.flat()) };
   return { shift, guides: [guide] };

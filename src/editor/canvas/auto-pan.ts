@@ -1,5 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 
 /** React Flow auto-pans if a drag is within this many pixels of the canvas border. */
 const autoPanZone = 40;
@@ -11,6 +11,6 @@ const forcePanZone = 8;
  * there.
  */
 export function canStartAutoPan({ x, y }: Position, frame: Box): boolean {
-  const nearest = Math.min(x - frame.x, y - frame.y, frame.x + frame.width - x, frame.y + frame.height - y);
+  const nearest = Math.min(x - frame.x, y - frame.y, rightOf(frame) - x, bottomOf(frame) - y);
   return nearest >= autoPanZone || nearest <= forcePanZone;
 }

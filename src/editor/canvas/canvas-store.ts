@@ -12,7 +12,7 @@ import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
-import { idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
+import { excluding, idsOf, indexById, sameMembers } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { hasSelectionChanged } from "#src/editor/session/has-changed.ts";
@@ -344,7 +344,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       }
       const ids = outermost(design, dragged);
       // Exclude items that only moved with a frame.
-      const directlyDragged = ids.filter((id) => !frameContents.includes(id));
+      const directlyDragged = excluding(ids, frameContents);
       const into = asCopy ? null : getState().insertInto;
       const from = stored.get(primary)?.position;
       const to = positions.get(primary);

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
 import { type Box, offsetBetween, translate } from "#src/core/design/geometry/box.ts";
 import { isLocked } from "#src/core/design/queries.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { excluding, findById } from "#src/core/util/collections.ts";
 import { outermost } from "./containers.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 
@@ -19,7 +19,7 @@ export function findDraggedFrameContents(
   dragged: readonly string[],
 ): readonly string[] {
   const inside = dragged.flatMap((id) => findFrameContents(design, boxes, id));
-  return outermost(design, [...dragged, ...inside]).filter((id) => !dragged.includes(id));
+  return excluding(outermost(design, [...dragged, ...inside]), dragged);
 }
 
 /** Returns position changes that move frame contents by the same offset as the dragged items. */

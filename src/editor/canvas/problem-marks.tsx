@@ -2,6 +2,7 @@ import { CircleAlert } from "lucide-react";
 import type { JSX } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Problem } from "#src/core/design/document.ts";
+import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -31,7 +32,7 @@ function anchorOf({ boxes, routes, groups }: CanvasState, location: ProblemLocat
   const id = groups.shownAs.get(location.id) ?? location.id;
   if (routes.has(id)) return routes.get(id)?.label;
   const box = boxes.get(id);
-  return box && { x: box.x + box.width / 2, y: box.y + box.height };
+  return box && { x: box.x + box.width / 2, y: bottomOf(box) };
 }
 
 function ProblemMark({ problem, location }: { readonly problem: Problem; readonly location: ProblemLocation }) {

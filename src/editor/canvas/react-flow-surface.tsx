@@ -12,8 +12,7 @@ import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState 
 import { kindDirectory } from "#library/catalog.ts";
 import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, offsetBetween, rightOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -314,7 +313,7 @@ function extendsSelection({ shiftKey, metaKey, ctrlKey }: MouseEvent | ReactTouc
 /** Returns true if a point is within `tolerance` of a box's border. */
 function isNearBorder(box: Box | undefined, { x, y }: Position, tolerance: number): boolean {
   if (box === undefined) return false;
-  const distances = [x - box.x, y - box.y, box.x + box.width - x, box.y + box.height - y];
+  const distances = [x - box.x, y - box.y, rightOf(box) - x, bottomOf(box) - y];
   return distances.some((distance) => Math.abs(distance) <= tolerance);
 }
 

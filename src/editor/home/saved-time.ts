@@ -1,3 +1,5 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
+
 const timeOfDay = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit" });
 const day = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
 
@@ -9,5 +11,5 @@ export function formatSavedTime(atMs: number): string {
 }
 
 export function counted(count: number, word: string): string {
-  return `${count} ${count === 1 ? word : `${word}s`}`;
+  return formatQuantity(count, word);
 }

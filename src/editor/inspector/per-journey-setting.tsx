@@ -4,6 +4,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { routableUsesOf, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
 import { callCountOf } from "#src/core/metrics/edge-uses.ts";
+import { isObject } from "#src/core/util/collections.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
@@ -120,7 +121,7 @@ export function PerJourneySetting({ design, edge, setting }: PerJourneySettingPr
 }
 
 function parseAmountsByJourney(settingValue: JsonValue | undefined): ReadonlyMap<string, number> | null {
-  if (typeof settingValue !== "object" || settingValue === null || Array.isArray(settingValue)) return null;
+  if (!isObject(settingValue) || Array.isArray(settingValue)) return null;
   const amounts = new Map<string, number>();
   for (const [journey, value] of Object.entries(settingValue))
     if (typeof value === "number") amounts.set(journey, value);

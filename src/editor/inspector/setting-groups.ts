@@ -2,7 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, excluding, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 
 /** Counts that users change one at a time. */
@@ -92,7 +92,7 @@ function candidatesOf(kind: ComponentKind, settings: Settings | undefined): read
   const hidesInstances = instances === 1 && ((shards ?? members) !== undefined || isManaged);
   if (deployment === null) return [...(hidesInstances ? [] : ["instances"]), ...own, "capacityPerSecond", "latencyMs"];
   const hidden = [hidesInstances && "instances", shards !== undefined && "replicas"];
-  const counts = countSettings.filter((name) => !hidden.includes(name));
+  const counts = excluding(countSettings, hidden);
   // A workload has no effect on a capacity that's set or measured.
   const speed = deployment.isCapacitySet ? ["capacityPerSecond", "latencyMs"] : ["workload", ...deployment.overrides];
   return ["hosting", "machine", ...counts, ...(model ? tokens : [...speed, ...own])];

@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import type { TraitId } from "#src/core/design/traits.ts";
 import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
 import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/core/inference/traits/traits.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -50,7 +51,7 @@ export function TraitsGroup({ design, owner }: TraitsGroupProps): JSX.Element | 
   );
   return (
     <InspectorGroup title="Traits" summary={capitalize(summary.join(", ") || "none")}>
-      <div>{traits.filter((id) => !interviewTraits.includes(id)).map(renderTrait)}</div>
+      <div>{excluding(traits, interviewTraits).map(renderTrait)}</div>
       {interviewTraits.length === 0 ? null : (
         <div className={styles["section"]}>
           <h4>Interviews only</h4>

@@ -5,7 +5,7 @@ import { visibleSubset } from "#src/core/design/views/view.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { metricsHiddenMessage } from "./metrics-visibility.ts";
 import { type PanePage, pageTitle } from "./pane-pages.ts";
@@ -65,7 +65,7 @@ export function createActionRegistry(): ActionRegistry {
       const ids = new Set(idsOf(actions));
       for (const { id } of added) if (ids.has(id)) throw new Error(`Duplicate action ID "${id}"`);
       store.setState({ actions: [...actions, ...added] });
-      return () => store.setState(({ actions: all }) => ({ actions: all.filter((action) => !added.includes(action)) }));
+      return () => store.setState(({ actions: all }) => ({ actions: excluding(all, added) }));
     },
   };
 }

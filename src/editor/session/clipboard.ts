@@ -18,8 +18,15 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
-import { absolutePosition, anchorIdOf, canvasItem, undeletableItems } from "#src/core/design/queries.ts";
-import { idsOf, indexById } from "#src/core/util/collections.ts";
+import {
+  absolutePosition,
+  anchorIdOf,
+  canvasItem,
+  canvasItemCount,
+  canvasItems,
+  undeletableItems,
+} from "#src/core/design/queries.ts";
+import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -173,8 +180,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const { diagram, selectedNodes: selected } = current();
       const maxNodes = limits.nodes;
       const isWholeDesign =
-        diagram.nodes.size + diagram.annotations.size === 0 &&
-        (parsedText.nodes.length > 1 || parsedText.declarations !== undefined);
+        canvasItemCount(diagram) === 0 && (parsedText.nodes.length > 1 || parsedText.declarations !== undefined);
       const plan = planText(parsedText, { ...area, design: diagram, selected, maxNodes, isWholeDesign });
       if (plan.error !== null) notify("problem", `Can't paste as components: ${formatTextError(plan.error)}`);
       if (plan.isEmpty || plan.error !== null) return null;
@@ -216,7 +222,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
 /** Returns the IDs of the added items whose owner wasn't added with them. */
 function outermostNewIds(before: Design, after: Design, ownerOf: typeof anchorIdOf): string[] {
   const isNew = (id: string | undefined) => id !== undefined && canvasItem(before, id) === undefined;
-  const items = [...after.nodes.values(), ...after.annotations.values()];
+  const items = canvasItems(after);
   return idsOf(items.filter((item) => isNew(item.id) && !isNew(ownerOf(item))));
 }
 
@@ -232,7 +238,7 @@ const duplicateFragment: typeof pasteFragment = (design, args) => {
 function isBlankDesign(design: Design): boolean {
   const { about, requirements, prices } = design;
   return (
-    Object.keys(requirements).length === 0 &&
+    !hasKeys(requirements) &&
     prices === undefined &&
     about === undefined &&
     tableNames.every((name) => design[name].size === 0)
@@ -267,7 +273,7 @@ function withSourceIn(target: Design, annotation: Annotation, origin: Design | u
 /** Lists the content that pasting a design file into another design leaves out. */
 function listOmittedContent({ requirements, prices, decisions }: Design): readonly string[] {
   return [
-    ...(Object.keys(requirements).length > 0 ? ["requirements"] : []),
+    ...(hasKeys(requirements) ? ["requirements"] : []),
     ...(prices === undefined ? [] : ["prices"]),
     ...(decisions.size > 0 ? ["decisions"] : []),
   ];

@@ -2,13 +2,14 @@ import { useEffect } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { isObject } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 /** Sizes in CSS pixels. */
-export interface PaneLayout {
+interface PaneLayout {
   readonly right: number;
   readonly text: number;
   /** The height of the right pane when it's docked below the canvas. */
@@ -55,7 +56,7 @@ function defaultLayout(): PaneLayout {
 export function loadLayout(): PaneLayout {
   const defaults = defaultLayout();
   const stored = parseJsonOrNull(readStoredText(key));
-  if (typeof stored !== "object" || stored === null) return defaults;
+  if (!isObject(stored)) return defaults;
   const fields = new Map<string, unknown>(Object.entries(stored));
   const size = (name: string, { min, max }: Bounds, fallback: number) => {
     const value = fields.get(name);

@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, isSubset } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 
 /** A query, label, or synonym in the forms that the command palette compares. */
@@ -49,7 +49,7 @@ export function cachedSearchPhrase(text: string): SearchPhrase {
 
 /** Returns true if `phrase` has every word of `subset`, in any order and inflection. */
 export function containsPhrase(phrase: SearchPhrase, subset: SearchPhrase): boolean {
-  return subset.stems.length > 0 && subset.stems.every((stem) => phrase.stems.includes(stem));
+  return subset.stems.length > 0 && isSubset(subset.stems, phrase.stems);
 }
 
 export function isSamePhrase(one: SearchPhrase, other: SearchPhrase): boolean {

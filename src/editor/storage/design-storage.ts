@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { descending, idsOf } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Clock, DesignSummary, SaveExtras, StorageResult } from "#src/editor/session/ports.ts";
@@ -45,12 +45,12 @@ import { watchDesigns } from "./watch-designs.ts";
 import { writeWithQuotaRetry } from "./write-with-quota-retry.ts";
 
 /** The subset of `BroadcastChannel` that storage uses. */
-export interface ChangeChannel {
+interface ChangeChannel {
   postMessage(message: unknown): void;
   onmessage: ((event: MessageEvent) => void) | null;
 }
 
-export interface DesignStorageOptions {
+interface DesignStorageOptions {
   readonly connection: Connection;
   readonly kinds: KindDirectory;
   readonly clock: Clock;
@@ -99,7 +99,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   async function list(): Promise<StorageResult<readonly DesignSummary[]>> {
     const readResult = await connection.read(async (database) => succeed(await listReadableRecords(database)));
     if (!readResult.ok) return readResult;
-    const summaries = readResult.value.map(summaryOf).sort((left, right) => right.savedAtMs - left.savedAtMs);
+    const summaries = readResult.value.map(summaryOf).sort(descending(({ savedAtMs }) => savedAtMs));
     if (!hasCheckedForMissing) {
       hasCheckedForMissing = true;
       const stored = new Set(idsOf(summaries));

@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import { isLocalBackup, type LocalBackup } from "./local-backup-slot.ts";
 
 /** A write request from the main thread to the local backup worker. */
@@ -32,5 +33,5 @@ export function parseLocalBackupResponse(data: unknown): LocalBackupResponse | n
 }
 
 function hasRequestNumber(data: unknown): data is { readonly number: number } {
-  return typeof data === "object" && data !== null && "number" in data && Number.isSafeInteger(data.number);
+  return isObject(data) && "number" in data && Number.isSafeInteger(data.number);
 }

@@ -1,5 +1,6 @@
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { isObject } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 
 /** A design's local backup, which is stored outside the database. */
@@ -108,7 +109,7 @@ export function isLocalBackupId(value: unknown): value is string {
 }
 
 export function isLocalBackup(value: unknown): value is LocalBackup {
-  if (typeof value !== "object" || value === null) return false;
+  if (!isObject(value)) return false;
   const { id, revision, createdAtMs, savedAtMs, trashedAtMs, text, editing, pictures } = value as Readonly<
     Record<string, unknown>
   >;
@@ -125,8 +126,7 @@ export function isLocalBackup(value: unknown): value is LocalBackup {
 }
 
 function parseSlot(metadata: unknown, text: string): BackupSlot | null {
-  if (typeof metadata !== "object" || metadata === null || !("serial" in metadata) || !("isRemoved" in metadata))
-    return null;
+  if (!isObject(metadata) || !("serial" in metadata) || !("isRemoved" in metadata)) return null;
   const { serial, isRemoved, ...rest } = metadata;
   const backup: unknown = { ...rest, text: isRemoved === true ? null : text, editing: null };
   return isCount(serial) && isLocalBackup(backup) ? { serial, copy: backup } : null;

@@ -1,4 +1,5 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { isObject } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { databaseName } from "./database-name.ts";
 import { imageRecords } from "./image-records.ts";
@@ -65,7 +66,7 @@ function parseDesignName(text: string): string | null {
 }
 
 export function toRawRecord(store: string, value: unknown): RawRecord {
-  const fields = new Map(typeof value === "object" && value !== null ? Object.entries(value) : []);
+  const fields = new Map(isObject(value) ? Object.entries(value) : []);
   const name = fields.get("name") ?? fields.get("designId");
   const id = fields.get("id") ?? fields.get("designId");
   const revision = fields.get("revision");

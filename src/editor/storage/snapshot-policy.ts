@@ -1,3 +1,4 @@
+import { descending } from "#src/core/util/collections.ts";
 import { dayMs, hourMs } from "#src/core/util/time-units.ts";
 
 /** The snapshot fields that are available from the index, without reading the snapshot's text. */
@@ -33,7 +34,7 @@ export const lowSpaceSnapshotLimits: SnapshotLimits = { newest: 3, hourly: 0, da
  * by revision, not time, so an incorrect clock can affect only a few hourly and daily ones.
  */
 export function findSnapshotsToPrune(snapshots: readonly SnapshotMetadata[], limits: SnapshotLimits): number[] {
-  const newestFirst = [...snapshots].sort((left, right) => right.revision - left.revision);
+  const newestFirst = [...snapshots].sort(descending(({ revision }) => revision));
   const hours = new Set<number>();
   const days = new Set<number>();
   let length = 0;

@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 
@@ -6,11 +7,7 @@ import type { StorageError } from "#src/editor/session/ports.ts";
  */
 function errorNamesOf(error: unknown): string[] {
   const names: string[] = [];
-  for (
-    let current: unknown = error, depth = 0;
-    typeof current === "object" && current !== null && depth < 5;
-    depth += 1
-  ) {
+  for (let current: unknown = error, depth = 0; isObject(current) && depth < 5; depth += 1) {
     if ("name" in current && typeof current.name === "string") names.push(current.name);
     current = "inner" in current ? current.inner : "cause" in current ? current.cause : null;
   }

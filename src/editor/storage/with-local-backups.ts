@@ -1,6 +1,7 @@
 import { resolveImageRefs } from "#src/core/design/file/image-refs.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { DesignDatabase } from "./design-database.ts";
@@ -58,7 +59,7 @@ export function withLocalBackups({ database, copies, kinds, onRestored }: WithLo
       if (design !== null) restored.push(design);
     }
     if (restored.length > 0) onRestored(restored);
-    return [...stored.value].filter((id) => !backupIds.includes(id));
+    return excluding([...stored.value], backupIds);
   }
 
   async function backUpAll(ids: readonly string[]): Promise<void> {

@@ -1,4 +1,5 @@
 import { type ChangeDesc, Facet, StateEffect, StateField } from "@codemirror/state";
+import { contains } from "#src/io/live-text/text-patches.ts";
 import type { TextView } from "#src/io/live-text/text-view.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 
@@ -39,5 +40,5 @@ export function mapTextView(view: TextMarks, changes: ChangeDesc): TextMarks {
 }
 
 export function isAt(offset: number): (item: { readonly at: TextRange }) => boolean {
-  return ({ at }) => at.from <= offset && offset <= at.to;
+  return ({ at }) => contains(at, offset);
 }

@@ -1,4 +1,5 @@
 import { withoutImages } from "#src/core/design/images.ts";
+import { isSubset } from "#src/core/util/collections.ts";
 import { addListener } from "#src/core/util/listeners.ts";
 import type {
   AnalysisEngine,
@@ -111,7 +112,7 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
     changeLoad(request) {
       if (latest === null) return;
       const { load, withCurve, pathsOf = [] } = latest;
-      const hasPaths = (request.pathsOf ?? []).every((id) => pathsOf.includes(id));
+      const hasPaths = isSubset(request.pathsOf ?? [], pathsOf);
       if (request.load === load && hasPaths && (withCurve || !request.withCurve)) return;
       latest = { ...latest, ...request };
       sendLoadIfChanged();

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { Route, RouteEntry } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { groupBy } from "#src/core/util/collections.ts";
@@ -17,7 +18,7 @@ export function withRouteIds(
   links: ReadonlyMap<string, Link>,
 ): readonly ImportedJourney[] {
   const edges = new Map([...links].map(([id, { connection }]) => [connection.key, design.edges.get(id)]));
-  const outgoing = groupBy(design.edges.values(), ({ source }) => source);
+  const outgoing = groupEdgesBySource(design);
   const kindAt = (id: string): string => design.nodes.get(id)?.kind ?? "";
 
   function toEntry(entry: RouteEntry): Route {

@@ -2,8 +2,8 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { ancestorsOf } from "#src/core/design/queries.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { ancestorsOf, journeySources } from "#src/core/design/queries.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
@@ -27,7 +27,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
   // Nothing in the design came from an input that every import lacked. The first component lists those.
   const earlier = [...matches.values()].filter(isOwn).flatMap(({ imported }) => imported?.["missing"]);
   rows.lostInputs = missingInputs.filter((name) => earlier.length > 0 && !earlier.includes(name));
-  const missing = missingInputs.filter((name) => !rows.lostInputs.includes(name)).slice(0, 20);
+  const missing = excluding(missingInputs, rows.lostInputs).slice(0, 20);
   const [listingKey] = missing.length > 0 ? built.keys() : [];
   for (const [key, { component, node: declared }] of built) {
     const node = declared.parent === undefined || nodes.has(declared.parent) ? declared : omit(declared, "parent");
@@ -95,7 +95,7 @@ function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, la
     ...[...design.edges.values()].flatMap(({ id, from, source, target }) =>
       from === undefined || routedIds.has(id) ? [source, target] : [],
     ),
-    ...[...design.journeys.values()].map(({ source }) => source),
+    ...journeySources(design),
   ]);
   const nodes = new Map(design.nodes);
   const ids: string[] = [];

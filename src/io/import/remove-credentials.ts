@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
 
 const urlCredentials = /:\/\/[^\s/@:]{0,200}:[^\s/]{1,200}@/g;
@@ -18,7 +19,7 @@ export function removeCredentials(text: string): string {
 export function withoutCredentials(graph: ImportedGraph): ImportedGraph {
   const clean = (value: unknown): unknown => {
     if (typeof value === "string") return removeCredentials(value);
-    if (typeof value !== "object" || value === null) return value;
+    if (!isObject(value)) return value;
     if (Array.isArray(value)) return value.map(clean);
     // Per-journey settings are keyed by journey, so their keys must change along with the journeys' keys.
     return Object.fromEntries(Object.entries(value).map(([key, field]) => [removeCredentials(key), clean(field)]));

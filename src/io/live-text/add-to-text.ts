@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import { groupBy, joinNonEmpty, maxOf, minOf } from "#src/core/util/collections.ts";
 import type { TextRange } from "../text-syntax/parsed-text.ts";
 import { type Comparison, findMismatches, onlyIn } from "./compare-text.ts";
@@ -60,7 +61,7 @@ export function addNodes(comparison: Comparison): readonly Patch[] {
 export function addEdges(comparison: Comparison): readonly Patch[] {
   const { text, design, wanted, links, linksOf, nameOf } = comparison;
   const mismatches = findMismatches(design, wanted, "edges");
-  const bySource = groupBy(wanted.edges.values(), ({ source }) => source);
+  const bySource = groupEdgesBySource(wanted);
   const written = new Set(text.split("\n"));
   // A blank line separates the first connections from the components.
   const others = links.length === 0 ? [""] : [];

@@ -1,6 +1,7 @@
 import { diffArrays } from "diff";
 import type { Change } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 /**
@@ -20,7 +21,10 @@ export function mergeWording({ text: current = {} }: Design, change: Change): Ch
     if (sameJson(ours, original[index]) || sameJson(ours, other)) return other;
     return index % 2 === 0 ? [...other, ...ours] : ours;
   });
-  const ids = new Map([current, after].flatMap((side) => side.ids ?? []).map((entry) => [entry.inText, entry]));
+  const ids = keyBy(
+    [current, after].flatMap((side) => side.ids ?? []),
+    (entry) => entry.inText,
+  );
   return { ...others, text: { before: current, after: { lines, ids: [...ids.values()] } } };
 }
 

@@ -3,6 +3,7 @@ import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/d
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
+import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
 import { ascending, getOrCreate, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
@@ -43,7 +44,7 @@ function indexOf(design: Design): DesignIndex {
   return getOrCreate(indexes, design, () => ({
     namesakes: groupBy(design.nodes.values(), nameKeyOf),
     baseNames: new Set([...design.nodes.values()].map(recordName).map(baseNameOf)),
-    outgoing: groupBy(design.edges.values(), ({ source }) => source),
+    outgoing: groupEdgesBySource(design),
     writtenNames: new Map(),
   }));
 }

@@ -1,4 +1,4 @@
-import { maxOf } from "#src/core/util/collections.ts";
+import { maxOf, onlyItem } from "#src/core/util/collections.ts";
 import { varyingUsersCaveat } from "./caveats.ts";
 import { firstKnown, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
 import { itemForRun } from "./sample-log.ts";
@@ -44,7 +44,7 @@ export function readLocustConsole(text: string): readonly RawRun[] {
   }
   return runs.flatMap(({ rows, users, rampSeconds }) => {
     const endpoints = [...rows.values()].filter(({ name = "" }) => !totalName.test(name));
-    const total = rows.get("Aggregated") ?? rows.get("Total") ?? (endpoints.length === 1 ? endpoints[0] : undefined);
+    const total = rows.get("Aggregated") ?? rows.get("Total") ?? onlyItem(endpoints);
     // The first users start at once.
     const isRamped = rampSeconds - 1 > (0.2 * firstKnown(total?.requests)) / firstKnown(total?.rate);
     return {

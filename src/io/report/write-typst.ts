@@ -1,4 +1,4 @@
-import { maxOf, sum } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { readSvgSize } from "../image-size.ts";
@@ -148,8 +148,8 @@ function computeColumnWidths({ columns, rows }: TableBlock): readonly number[] {
       word: Math.min(30, longest([title, ...cells].flatMap((cell) => cell.split(" ")))),
     };
   });
-  if (sum(measured.map(({ whole }) => whole)) <= charsPerLine) return measured.map(({ whole }) => whole);
-  const spareWidth = Math.max(0, charsPerLine - sum(measured.map(({ word }) => word)));
+  if (sumBy(measured, ({ whole }) => whole) <= charsPerLine) return measured.map(({ whole }) => whole);
+  const spareWidth = Math.max(0, charsPerLine - sumBy(measured, ({ word }) => word));
   const weights = measured.map(({ cell, word }) => Math.max(0.1, cell - word) ** 0.7);
   return measured.map(({ word }, index) => word + (spareWidth * (weights[index] ?? 0)) / sum(weights));
 }

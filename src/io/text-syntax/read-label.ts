@@ -167,7 +167,7 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   return {
     at,
-    text: isVerbatim ? [label, flow?.text ?? ""].filter((each) => each !== "").join(": ") : text.slice(from, at.to),
+    text: isVerbatim ? joinNonEmpty([label, flow?.text ?? ""], ": ") : text.slice(from, at.to),
     end: {
       ...(label !== "" && { label, ...(inQuotes !== null && { isLiteral: true }) }),
       ...(flow !== null && { flow }),

@@ -1,7 +1,7 @@
 import { zoneLosses, zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type {
@@ -143,11 +143,13 @@ function describeHarm(state: SolvedState, failure: HarmfulFailure): string {
   const [first] = journeys;
   if (first === undefined) return "starts an overload that doesn't end by itself";
   const isAwaited = (id: string): boolean => journeys.some((journey) => waitsFor(analysis, [journey.id], id));
-  const stopped = zoneLosses(analysis.compiled.resolved, zonesDownIn(design, effects))
-    .filter((loss) => isListedAsDown(design, loss) && isAwaited(loss.node))
-    .map(({ node }) => node)
-    .sort(descending(soleFailureRates({ analysis, catalog, load: report.load }, effects)))
-    .map((id) => nodeName(design, id));
+  const stopped = nodeNames(
+    design,
+    zoneLosses(analysis.compiled.resolved, zonesDownIn(design, effects))
+      .filter((loss) => isListedAsDown(design, loss) && isAwaited(loss.node))
+      .map(({ node }) => node)
+      .sort(descending(soleFailureRates({ analysis, catalog, load: report.load }, effects))),
+  );
   const saturated = overloaded
     .filter(isAwaited)
     .map((id) => (effects.length === 1 && effects[0]?.target === id ? "the rest" : nodeName(design, id)));

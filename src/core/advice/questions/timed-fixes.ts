@@ -11,7 +11,7 @@ import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { descending, idsOf, joinNonEmpty, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { descending, idsOf, isSubset, joinNonEmpty, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
@@ -227,7 +227,7 @@ function settingKeys({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit):
 /** Drops the fixes that a new one replaces. Those that share a setting get the same value, so their order doesn't matter. */
 function combine(earlier: readonly CandidateFix[], added: readonly CandidateFix[]): readonly CandidateFix[] {
   const replaces = (next: CandidateFix, { edit }: CandidateFix): boolean =>
-    next.isAhead !== true && settingKeys(edit).every((key) => settingKeys(next.edit).includes(key));
+    next.isAhead !== true && isSubset(settingKeys(edit), settingKeys(next.edit));
   const fixes = added.reduce((kept, next) => [...kept.filter((fix) => !replaces(next, fix)), next], earlier);
   const agreed = (id: string, settings: Settings): Settings =>
     Object.fromEntries(

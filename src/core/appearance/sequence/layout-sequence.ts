@@ -1,12 +1,12 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { breakPolicies, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { appendTo, ascending, joinNonEmpty, keyBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type FrameContent, listRows, type RowContent, type RowList, type Span } from "./list-rows.ts";
-import { bottomOf, placeRow, rightOf, textBlock } from "./place-row.ts";
+import { placeRow, textBlock } from "./place-row.ts";
 import { type RowLatencies, rowLatencies } from "./row-latencies.ts";
 import { participantName } from "./row-text.ts";
 import {
@@ -267,15 +267,16 @@ class RowStack {
 
 function describeRow(design: Design, row: RowContent, context: readonly string[], latency: RowLatency | null): string {
   const [from, to] = [row.from, row.to].map((ids) => participantName(design, ids));
-  return [
-    `Step ${row.number}: ${row.label}`,
-    `${from} to ${to}`,
-    ...context.map((title) => title.toLowerCase()),
-    ...[...row.conditions, ...row.details].map(({ text }) => text),
-    row.isAfterResponse && "async",
-    latency && `${latency.isInTotal ? "adds" : "takes"} ${latency.text.replace("+", "")} ms`,
-    latency?.isSlowest && "slowest",
-  ]
-    .filter(Boolean)
-    .join(", ");
+  return joinNonEmpty(
+    [
+      `Step ${row.number}: ${row.label}`,
+      `${from} to ${to}`,
+      ...context.map((title) => title.toLowerCase()),
+      ...[...row.conditions, ...row.details].map(({ text }) => text),
+      row.isAfterResponse && "async",
+      latency && `${latency.isInTotal ? "adds" : "takes"} ${latency.text.replace("+", "")} ms`,
+      latency?.isSlowest && "slowest",
+    ],
+    ", ",
+  );
 }

@@ -1,4 +1,4 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { type FontSpec, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
@@ -13,16 +13,13 @@ import {
   type TextBlock,
 } from "./sequence-layout.ts";
 
-export const rightOf = ({ x, width }: Box): number => x + width;
-export const bottomOf = ({ y, height }: Box): number => y + height;
-
 export function textBlock(text: string, font: FontSpec, x: number, y: number, maxWidth = 280): TextBlock {
   const lines = wrapParagraph(text, font, () => maxWidth);
   const width = maxOf(lines, (line) => textWidth(line, font.size, font.weight));
   return { lines, box: { x, y, width, height: lines.length * sequenceLineHeight } };
 }
 
-export interface RowSpace {
+interface RowSpace {
   readonly top: number;
   readonly fromX: number;
   readonly toX: number;

@@ -1,6 +1,7 @@
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { isSubset } from "#src/core/util/collections.ts";
 import messaging from "./messaging.json" with { type: "json" };
 import store from "./store.json" with { type: "json" };
 
@@ -184,7 +185,7 @@ const describedProducts: readonly string[] = `PostgreSQL, PostGIS, Patroni, MySQ
 
 /** Returns what a product guarantees with these settings, or null if the product is unknown. */
 export function productFacts(kind: ComponentKind, node: DesignNode): Facts | null {
-  if (!productsOf(node, kind).every((name) => describedProducts.includes(name))) return null;
+  if (!isSubset(productsOf(node, kind), describedProducts)) return null;
   const { settings } = node;
   const { managedService = "none", productId, hosting, deliveryGuarantee, orderKey } = kind.resolve(settings);
   const key = [kind.id, managedService === "none" ? productId : managedService, hosting].join("/");

@@ -3,7 +3,9 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { Limiter } from "#src/core/engine/model/analysis-model.ts";
 import { evaluatePerUserLimit } from "#src/core/engine/rate-limiting/per-user-limit.ts";
 import { limiterExactness } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
 import { meanCalls } from "../resolve/call-plan.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
@@ -27,7 +29,7 @@ export function enforcedQuotas(
   resolved: ResolvedDesign,
   trafficFactors?: ReadonlyMap<string, number>,
 ): ReadonlyMap<number, readonly EnforcedQuota[]> {
-  const quotasByNode = new Map<number, readonly EnforcedQuota[]>();
+  const quotasByNode = new Map<number, EnforcedQuota[]>();
   [...resolved.design.journeys.values()].forEach((definition, journey) => {
     if (definition.quota === undefined || definition.users !== undefined) return;
     const { requests, windowMs, users, skew = 0 } = definition.quota;
@@ -44,10 +46,7 @@ export function enforcedQuotas(
       const rejections = recentSolutions.getOrCreate(JSON.stringify([limiter, demand]), () =>
         evaluatePerUserLimit(limiter, demand),
       );
-      quotasByNode.set(node, [
-        ...(quotasByNode.get(node) ?? []),
-        { journey, ...rejections, exactness: limiterExactness(limiter) },
-      ]);
+      appendTo(quotasByNode, node, { journey, ...rejections, exactness: limiterExactness(limiter) });
     }
   });
   return quotasByNode;
@@ -55,12 +54,9 @@ export function enforcedQuotas(
 
 /** Returns the first node that enforces quotas on each path of a journey. */
 function findEnforcers({ nodeById, outgoing }: ResolvedDesign, { id, source }: Journey): readonly ResolvedNode[] {
-  const enforcers: ResolvedNode[] = [];
-  const reached = new Set([nodeById.get(source)]);
-  // Set iteration also visits the nodes that are added during the loop.
-  for (const node of reached) {
-    if (node?.expectations.quotaPolicy !== undefined) enforcers.push(node);
-    else for (const edge of outgoing[node?.index ?? -1] ?? []) if (meanCalls(edge, id) > 0) reached.add(edge.target);
-  }
-  return enforcers;
+  const enforces = (node: ResolvedNode): boolean => node.expectations.quotaPolicy !== undefined;
+  const reached = reachableFrom(lookUpAll(nodeById, [source]), (node) =>
+    enforces(node) ? [] : outgoing[node.index]?.filter((edge) => meanCalls(edge, id) > 0).map(({ target }) => target),
+  );
+  return [...reached].filter(enforces);
 }

@@ -1,4 +1,5 @@
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 
 const cache = new WeakMap<Solution, ReadonlyMap<number, number>>();
 
@@ -7,15 +8,14 @@ const cache = new WeakMap<Solution, ReadonlyMap<number, number>>();
  * nodes that no journey with a steady state waits for.
  */
 export function queueingShares(solution: Solution): ReadonlyMap<number, number> {
-  const cached = cache.get(solution);
-  if (cached !== undefined) return cached;
-  const shares = new Map<number, number>();
-  for (const journey of solution.journeys) {
-    const meanMs = journey.distribution?.meanMs ?? 0;
-    if (journey.offeredPerSecond === 0 || meanMs === 0) continue;
-    for (const { node, waitMs } of journey.breakdown)
-      shares.set(node, Math.max(shares.get(node) ?? 0, Math.min(1, (waitMs ?? 0) / meanMs)));
-  }
-  cache.set(solution, shares);
-  return shares;
+  return getOrCreate(cache, solution, () => {
+    const shares = new Map<number, number>();
+    for (const journey of solution.journeys) {
+      const meanMs = journey.distribution?.meanMs ?? 0;
+      if (journey.offeredPerSecond === 0 || meanMs === 0) continue;
+      for (const { node, waitMs } of journey.breakdown)
+        shares.set(node, Math.max(shares.get(node) ?? 0, Math.min(1, (waitMs ?? 0) / meanMs)));
+    }
+    return shares;
+  });
 }

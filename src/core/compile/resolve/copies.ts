@@ -1,7 +1,8 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Program, RouteOption, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
-import { addTo, sumBy } from "#src/core/util/collections.ts";
+import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
 import { shardsBehind } from "./shard-routes.ts";
@@ -30,8 +31,7 @@ export function withCopyGroups(edges: readonly ResolvedEdge[]): readonly Resolve
   return edges.map((edge) => {
     const key = keyOf(edge);
     if (key === null) return edge;
-    const copyGroup = firstEdges.get(key) ?? edge.index;
-    firstEdges.set(key, copyGroup);
+    const copyGroup = getOrCreate(firstEdges, key, () => edge.index);
     return copyGroup === edge.copyGroup ? edge : { ...edge, copyGroup };
   });
 }
@@ -50,9 +50,7 @@ export function hasCopy(edge: ResolvedEdge, callerEdges: readonly ResolvedEdge[]
 export function groupCopies(edges: readonly ResolvedEdge[]): readonly Copies[] {
   const groups = new Map<number, [ResolvedEdge, ...ResolvedEdge[]]>();
   for (const edge of edges) {
-    const group = groups.get(edge.copyGroup);
-    if (group === undefined) groups.set(edge.copyGroup, [edge]);
-    else group.push(edge);
+    appendTo(groups, edge.copyGroup, edge);
   }
   return [...groups.values()];
 }
@@ -124,7 +122,7 @@ export function mergeCopies(
     if (copies.length < 2) return [edge];
     if (copies[0] !== edge) return [];
     // Round, so that three thirds make exactly one call.
-    const calls = Number(sumBy(copies, (copy) => callsOf(copy)).toPrecision(10));
+    const calls = roundToDigits(sumBy(copies, callsOf), 10);
     return [{ ...edge, calls, copies: copies.map((copy) => ({ ...copy, weight: copy.weight * callsOf(copy) })) }];
   });
 }

@@ -1,6 +1,6 @@
 import { type CacheConfig, type ComputedCache, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { missDemand } from "#src/core/engine/caching/steady-cache.ts";
-import { ascending, excluding } from "#src/core/util/collections.ts";
+import { ascending, excluding, isObject } from "#src/core/util/collections.ts";
 import { readersAt } from "./read-write-operations.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
@@ -142,7 +142,7 @@ function computeCacheMemoized(
   upstream: ComputedCache | null,
   rate: number | null,
 ): ComputedCache {
-  const key = typeof rawSettings === "object" && rawSettings !== null ? rawSettings : content;
+  const key = isObject(rawSettings) ? rawSettings : content;
   const entries = memo.get(key) ?? [];
   const match = entries.find((other) => other.upstream === upstream && other.rate === rate);
   if (match !== undefined) return match.computed;

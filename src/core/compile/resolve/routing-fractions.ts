@@ -3,7 +3,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { shardLoadFractions } from "#src/core/engine/caching/shard-load-fractions.ts";
 import { upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-gamma.ts";
 import type { RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
-import { sum, sumBy } from "#src/core/util/collections.ts";
+import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { bisect } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { outgoingEdges, type ResolvedDesign, type ResolvedEdge, type ResolvedNode } from "./resolved-design.ts";
@@ -36,7 +36,7 @@ export function withRingWeights(router: ResolvedNode, edges: readonly ResolvedEd
   if (typeof virtualNodes !== "number" || router.kind.routing(router.rawSettings) !== "hash") return edges;
   const routed = edges.filter(isRouted);
   if (routed.some(({ edge }) => edgeSettingsOf(edge).weight !== undefined)) return edges;
-  const targets = [...new Set(routed.map(({ primary }) => primary))];
+  const targets = unique(routed.map(({ primary }) => primary));
   const fractions = hashRingFractions(targets.length, virtualNodes);
   return edges.map((edge) =>
     isRouted(edge) ? { ...edge, weight: required(fractions[targets.indexOf(edge.primary)], "ring fraction") } : edge,

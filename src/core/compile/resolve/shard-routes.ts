@@ -24,9 +24,8 @@ export function shardsBehind(edges: readonly ResolvedEdge[]): readonly ShardConn
   if (!isHashed && routed.some(({ primary }) => primary.kind.id !== "shard")) return null;
   const shards = new Map<ResolvedNode, ShardConnections["edges"]>();
   for (const edge of routed) {
-    const existing = shards.get(edge.primary);
-    if (existing === undefined) shards.set(edge.primary, [edge]);
-    else shards.set(edge.primary, edge.target === edge.primary ? [edge, ...existing] : [...existing, edge]);
+    const existing = shards.get(edge.primary) ?? [];
+    shards.set(edge.primary, edge.target === edge.primary ? [edge, ...existing] : [...existing, edge]);
   }
   return [...shards].map(([primary, shardEdges]) => ({ primary, edges: shardEdges }));
 }

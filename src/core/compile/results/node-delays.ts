@@ -1,3 +1,4 @@
+import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { type MixtureMember, mixture } from "#src/core/engine/latency/mixture.ts";
 import { scaleDistribution } from "#src/core/engine/latency/scale-distribution.ts";
@@ -98,7 +99,7 @@ const roundingTolerance = 1e-6;
 
 function pureDelayOf(compiled: CompiledDesign, node: number): number {
   const serving = compiled.resolved.nodes[node]?.serving ?? null;
-  return serving === null ? 0 : serving.latencyMs - (serving.concurrency / serving.capacityPerSecond) * 1000;
+  return serving === null ? 0 : serving.latencyMs - serviceTimeMs(serving);
 }
 
 /** Whether a step contains a delay, such as a cold start, other than the node's configured fixed delay. */

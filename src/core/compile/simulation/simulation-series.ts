@@ -9,6 +9,7 @@ import {
 } from "#src/core/engine/simulation/replication-record.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { minOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { maxRateOf } from "../link/rate-limits.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
@@ -138,7 +139,7 @@ function nodePoint(
   const atNode = (metric: keyof SeriesRecord["nodes"][number]): number =>
     meanOf(all.map(({ nodes }) => nodes[index]?.[metric][intervalIndex] ?? 0));
   const servers = atServers("servers");
-  const utilization = servers > 0 ? atServers("busy") / servers : 0;
+  const utilization = ratioOrZero(atServers("busy"), servers);
   const [arrivals, departures] = [atServers("arrivals"), atServers("departures")];
   // Busy servers can't show an overload, so scale them by the requests that arrive for each one that's served.
   const isLimited = atServers("waiting") >= 1 || utilization >= minLimitedUtilization;

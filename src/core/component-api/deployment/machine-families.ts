@@ -1,5 +1,5 @@
 import type { Vendor } from "#src/core/design/prices.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import table from "./machine-families.json" with { type: "json" };
 
@@ -98,7 +98,7 @@ export function scaledMachine(family: string, cpus: number): Machine | null {
   const steps = stepsOf(family);
   // A size without a step gets the bandwidth of a smaller one, or its fraction of a larger one's if that's more.
   const megabits =
-    steps[cpus] ?? Math.max(...Object.entries(steps).map(([step, limit]) => limit * Math.min(1, cpus / Number(step))));
+    steps[cpus] ?? maxOf(Object.entries(steps), ([step, limit]) => limit * Math.min(1, cpus / Number(step)));
   return {
     ...baseMachine(family, size, cpus, gib, price, megabits),
     ...(localGigabytes > 0 && {

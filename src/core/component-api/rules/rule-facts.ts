@@ -180,12 +180,11 @@ export interface ChangedDesign {
   meetsLimits(): boolean;
 }
 
-export interface ChangedNode
-  extends Pick<NodeReport, "arrivalsPerSecond" | "utilization" | "saturated" | keyof NodeDemand> {
+interface ChangedNode extends Pick<NodeReport, "arrivalsPerSecond" | "utilization" | "saturated" | keyof NodeDemand> {
   readonly capacityPerSecond: number;
 }
 
-export interface ChangedJourney {
+interface ChangedJourney {
   readonly offeredPerSecond: number;
   readonly completedPerSecond: number;
   /** Returns null if there's no steady state. `percentile` is from 0 to 100. */

@@ -7,7 +7,7 @@ import type { Axis } from "../geometry/box-sides.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { rowGap } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
-import { anchorIdOf } from "../queries.ts";
+import { anchorIdOf, canvasItems } from "../queries.ts";
 import { lengthKeys } from "./keep-gaps.ts";
 
 type Interval = readonly [start: number, end: number];
@@ -30,7 +30,7 @@ export function closeGaps(design: Design, vacated: readonly Box[], isContainer: 
   const [shiftX, shiftY] = [shiftAlong("x"), shiftAlong("y")];
   const shiftOf = (at: Position | undefined): Position => ({ x: at ? shiftX(at.x) : 0, y: at ? shiftY(at.y) : 0 });
   const [positions, sizes] = [new Map<string, Position>(), new Map<string, Size>()];
-  for (const item of [...design.nodes.values(), ...design.annotations.values()]) {
+  for (const item of canvasItems(design)) {
     const { id, position = zeroPoint } = item;
     const box = boxes.get(id);
     if (box === undefined) continue;

@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import type { JsonValue } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { structureOf } from "../schema-walk.ts";
@@ -9,7 +10,7 @@ import { structureOf } from "../schema-walk.ts";
 const canonicalCache = new WeakMap<object, { readonly schema: unknown; readonly result: JsonValue }>();
 
 function canonicalizeItem(value: unknown, schema: unknown): JsonValue {
-  if (typeof value !== "object" || value === null) return canonicalize(value, schema);
+  if (!isObject(value)) return canonicalize(value, schema);
   const cached = canonicalCache.get(value);
   if (cached !== undefined && cached.schema === schema) return cached.result;
   const result = canonicalize(value, schema);

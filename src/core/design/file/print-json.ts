@@ -1,3 +1,4 @@
+import { isObject } from "#src/core/util/collections.ts";
 import type { JsonValue } from "../document.ts";
 
 const maxLineLength = 100;
@@ -11,7 +12,7 @@ export function printJson(value: JsonValue, expandedLevels: number): string {
 }
 
 function printAt(value: JsonValue, level: number, expandedLevels: number, prefixLength: number): string {
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  if (!isObject(value)) return JSON.stringify(value);
   const entries = entriesOf(value);
   const [open, close] = Array.isArray(value) ? ["[", "]"] : ["{", "}"];
   if (entries.length === 0) return `${open}${close}`;
@@ -34,7 +35,7 @@ function printAt(value: JsonValue, level: number, expandedLevels: number, prefix
 const recordTextCache = new WeakMap<object, { readonly level: number; readonly text: string }>();
 
 function printRecord(value: JsonValue, level: number): string {
-  if (typeof value !== "object" || value === null) return printAt(value, level, level, 0);
+  if (!isObject(value)) return printAt(value, level, level, 0);
   const cached = recordTextCache.get(value);
   if (cached?.level === level) return cached.text;
   const text = printAt(value, level, level, 0);
@@ -58,7 +59,7 @@ function packNumbers(numbers: readonly number[], indent: string): string {
 }
 
 function printOnLine(value: JsonValue): string {
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  if (!isObject(value)) return JSON.stringify(value);
   const items = entriesOf(value).map(
     ([key, item]) => `${key === null ? "" : `${JSON.stringify(key)}: `}${printOnLine(item)}`,
   );

@@ -2,7 +2,7 @@ import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Color, LineStyle, Shape, Side } from "../style/style.ts";
-import { type Box, centerOf, pointBox } from "./box.ts";
+import { type Box, bottomOf, centerOf, pointBox, rightOf } from "./box.ts";
 
 /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
 export type StrokeStyle = "solid" | "dashed" | "double" | "dotted";
@@ -164,10 +164,10 @@ export function edgePorts(
  */
 export function facingSides(source: Box, target: Box, isSelfLoop = false): { readonly from: Side; readonly to: Side } {
   if (isSelfLoop) return { from: "right", to: "top" };
-  const right = target.x - (source.x + source.width);
-  const left = source.x - (target.x + target.width);
-  const below = target.y - (source.y + source.height);
-  const above = source.y - (target.y + target.height);
+  const right = target.x - rightOf(source);
+  const left = source.x - rightOf(target);
+  const below = target.y - bottomOf(source);
+  const above = source.y - bottomOf(target);
   const verticalGap = Math.max(below, above);
   if (right >= gapForFacingSides) return { from: "right", to: "left" };
   if (left >= gapForFacingSides && left >= verticalGap) return { from: "left", to: "right" };
@@ -259,6 +259,6 @@ function portOffset(
 }
 
 function portPosition({ box, side, at }: Pick<Port, "box" | "side" | "at">): Position {
-  if (exitAxisOf(side) === "x") return { x: side === "left" ? box.x : box.x + box.width, y: at };
-  return { x: at, y: side === "top" ? box.y : box.y + box.height };
+  if (exitAxisOf(side) === "x") return { x: side === "left" ? box.x : rightOf(box), y: at };
+  return { x: at, y: side === "top" ? box.y : bottomOf(box) };
 }

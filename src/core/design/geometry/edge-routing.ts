@@ -2,8 +2,16 @@ import { getOrCreate, groupBy, maxBy, unique } from "#src/core/util/collections.
 import { required } from "#src/core/util/required.ts";
 import type { Position } from "../document.ts";
 import type { LineStyle, Shape, Side } from "../style/style.ts";
-import type { Box, LineSegment } from "./box.ts";
-import { centerOf, manhattanDistance, midpointOf, segmentsAlong, zeroPoint } from "./box.ts";
+import {
+  type Box,
+  centerOf,
+  type LineSegment,
+  manhattanDistance,
+  midpointOf,
+  rightOf,
+  segmentsAlong,
+  zeroPoint,
+} from "./box.ts";
 import { directLine, outlinePoint } from "./direct-line.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import {
@@ -150,7 +158,7 @@ function draftElbows(
 
 /** Loops around the top right corner, clear of the card's stack and tags. */
 function loopAround(box: Box, start: Position, end: Position): readonly Position[] {
-  const out = box.x + box.width + 28;
+  const out = rightOf(box) + 28;
   const above = box.y - 31;
   return [start, { x: out, y: start.y }, { x: out, y: above }, { x: end.x, y: above }, end];
 }

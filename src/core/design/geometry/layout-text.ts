@@ -2,7 +2,7 @@ import { maxOf, sum } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { StyleValue } from "../style/style.ts";
 import { type Block, type ListItem, parseNote, type Span, type TableBlock } from "../text/markdown.ts";
-import type { Box } from "./box.ts";
+import { type Box, rightOf } from "./box.ts";
 import { textWidth } from "./text-width.ts";
 import { type WrappedLine, wrapSpans } from "./wrap-spans.ts";
 
@@ -176,5 +176,5 @@ function columnWidths(needed: readonly number[], { width, fitsContent, font }: C
 
 function addPanel(layout: TextLayout, panel: TextPanel): void {
   layout.panels.push(panel);
-  layout.width = Math.max(layout.width, panel.x + panel.width);
+  layout.width = Math.max(layout.width, rightOf(panel));
 }

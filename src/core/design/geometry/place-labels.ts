@@ -1,7 +1,8 @@
 import { ascending, minBy, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
-import type { Box, Size } from "./box.ts";
 import {
+  type Box,
+  bottomOf,
   boxAround,
   boxBetween,
   containsBox,
@@ -9,6 +10,8 @@ import {
   expandBox,
   midpointOf,
   overlapsCentered,
+  rightOf,
+  type Size,
   segmentsAlong,
   zeroPoint,
 } from "./box.ts";
@@ -274,8 +277,8 @@ function findSmallestOverlap<Shape extends LabelSize>(
 }
 
 function overlapArea(one: Box, other: Box): number {
-  const width = Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x);
-  const height = Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y);
+  const width = Math.min(rightOf(one), rightOf(other)) - Math.max(one.x, other.x);
+  const height = Math.min(bottomOf(one), bottomOf(other)) - Math.max(one.y, other.y);
   return Math.max(0, width) * Math.max(0, height);
 }
 
@@ -291,8 +294,8 @@ function segmentBoxes(points: readonly Position[], depth = 0): readonly Box[] {
 function areaOf(box: Box): Area {
   return {
     left: box.x - margin,
-    right: box.x + box.width + margin,
+    right: rightOf(box) + margin,
     top: box.y - margin,
-    bottom: box.y + box.height + margin,
+    bottom: bottomOf(box) + margin,
   };
 }

@@ -1,6 +1,6 @@
 import { addTo, minBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
-import { centerOf } from "./box.ts";
+import { bottomOf, centerOf, rightOf } from "./box.ts";
 import type { EdgePorts, SidedEdge } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
 import { lanesOf } from "./pinned-route.ts";
@@ -18,7 +18,7 @@ export function routeBypass(sided: SidedEdge, { start, end }: EdgePorts): readon
 }
 
 function bypassX({ source, target, from }: SidedEdge): number {
-  const right = Math.max(source.x + source.width, target.x + target.width);
+  const right = Math.max(rightOf(source), rightOf(target));
   return from === "left" ? Math.min(source.x, target.x) - clearance : right + clearance;
 }
 
@@ -41,11 +41,11 @@ export function withBypasses(edges: readonly SidedEdge[], { count }: Obstacles):
       count.within({ left: x - margin, right: x + margin, top, bottom }) > 0;
     const { x } = centerOf(source);
     const [pin, ...otherPins] = lanesOf(edge.route ?? [], source);
-    if (otherPins.length > 0 || pin?.axis === "y" || !isBlocked(x, upper.y + upper.height, lower.y)) return sided;
+    if (otherPins.length > 0 || pin?.axis === "y" || !isBlocked(x, bottomOf(upper), lower.y)) return sided;
     const options = (["right", "left"] as const)
       .map((side) => ({ ...sided, from: side, to: side }))
       .filter((option) => pin === undefined || (option.from === "left") === pin.at < x)
-      .filter((option) => !isBlocked(bypassX(option), upper.y, lower.y + lower.height));
+      .filter((option) => !isBlocked(bypassX(option), upper.y, bottomOf(lower)));
     const countAt = (id: string, side: string): number => edgeCounts.get(`${id} ${side}`) ?? 0;
     return minBy(options, ({ to }) => countAt(edge.source, to) + countAt(edge.target, to)) ?? sided;
   });

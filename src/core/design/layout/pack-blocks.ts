@@ -1,9 +1,9 @@
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
-import type { Size } from "../geometry/box.ts";
+import { areaOf, type Size } from "../geometry/box.ts";
 import { columnGap, defaultLayoutTarget, nodeSize, rowGap } from "../node-sizes.ts";
 
-export interface Packing<Block> {
+interface Packing<Block> {
   readonly corners: ReadonlyMap<Block, Position>;
   readonly size: Size;
 }
@@ -13,9 +13,7 @@ export function packBlocks<Block extends { readonly size: Size }>(
   blocks: readonly Block[],
   target: Size = defaultLayoutTarget,
 ): Packing<Block> {
-  const sorted = blocks.toSorted(
-    ({ size: one }, { size: other }) => other.width * other.height - one.width * one.height,
-  );
+  const sorted = blocks.toSorted(({ size: one }, { size: other }) => areaOf(other) - areaOf(one));
   const widest = maxOf(blocks, ({ size }) => size.width, 0);
   const area = sumBy(blocks, ({ size }) => (size.width + columnGap) * (size.height + rowGap));
   const step = Math.max(nodeSize.width + columnGap, Math.sqrt(area) / 5);

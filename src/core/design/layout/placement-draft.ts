@@ -1,10 +1,11 @@
-import { groupBy, maxOf, minOf } from "#src/core/util/collections.ts";
+import { maxOf, minOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, DesignNode, Position } from "../document.ts";
 import { type Box, type Size, translate, zeroPoint } from "../geometry/box.ts";
 import { originIn, shownSize, sizeAround } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { emptyContainerSize, rowGap } from "../node-sizes.ts";
+import { groupNodesByParent } from "../queries.ts";
 import { resolveOverlaps } from "../resolve-overlaps.ts";
 import { gridLayout } from "./grid-layout.ts";
 
@@ -68,7 +69,7 @@ export class PlacementDraft {
 
 /** Returns a design with only the given nodes, which move to the top level, and their descendants. */
 export function subtreesOf(design: Design, roots: readonly DesignNode[]): Design {
-  const childrenById = groupBy(design.nodes.values(), ({ parent }) => parent);
+  const childrenById = groupNodesByParent(design);
   const nodes = new Map<string, DesignNode>(roots.map(({ parent: _, ...root }) => [root.id, root]));
   for (const id of nodes.keys()) for (const child of childrenById.get(id) ?? []) nodes.set(child.id, child);
   return { ...design, nodes };

@@ -2,6 +2,7 @@ import { definedFields, getOrCreate, nonEmpty, sameEntries } from "#src/core/uti
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
 import { userSettings } from "../guesses.ts";
 import { nodeSize } from "../node-sizes.ts";
+import { journeySources } from "../queries.ts";
 import { withoutBrokenCalls } from "../route.ts";
 
 export function isShape(node: DesignNode | undefined): boolean {
@@ -33,7 +34,7 @@ export function withoutShapes(design: Design): Design {
 export function settleShapes(design: Design, plainBoxId?: string): Design {
   const shapes = [...design.nodes.values()].filter(isShape);
   if (shapes.length === 0) return design;
-  const liveIds = new Set([plainBoxId, ...[...design.journeys.values()].map(({ source }) => source)]);
+  const liveIds = new Set([plainBoxId, ...journeySources(design)]);
   const nodes = new Map(design.nodes);
   for (const node of shapes) {
     const { guessed, ...unguessed } = node;

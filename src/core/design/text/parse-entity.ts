@@ -1,6 +1,6 @@
 import type { Entity } from "#src/core/design/document.ts";
 import { splitFields } from "#src/core/design/text/split-fields.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, excluding } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
 export const entityExample = "User: userId, name, email";
@@ -25,13 +25,7 @@ export function parseEntity(text: string): Result<Omit<Entity, "id" | "store">, 
   const marked = fields.filter((field) => keyMark.test(field));
   if (marked.length === 0) return succeed(toEntity(name, fields.slice(0, 1), fields.slice(1)));
   const keys = marked.map((field) => field.replace(keyMark, "")).filter((field) => field !== "");
-  return succeed(
-    toEntity(
-      name,
-      keys,
-      fields.filter((field) => !marked.includes(field)),
-    ),
-  );
+  return succeed(toEntity(name, keys, excluding(fields, marked)));
 }
 
 function toEntity(name: string, keys: readonly string[], fields: readonly string[]): Omit<Entity, "id" | "store"> {

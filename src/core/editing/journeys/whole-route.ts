@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
-import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { edgesFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
 import { joinsPrevious, mapListedCalls, type Route, type RouteCall } from "#src/core/design/route.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
@@ -62,12 +62,8 @@ export function findOffRoute(drawn: Design): OffRoute {
       const isJob = role === "server" && edgesTo(design, id).length === 0 && edgesFrom(design, id).length > 0;
       return role === "source" || isContainer || isJob;
     });
-    const reached = reachableFrom(
-      [...idsOf(starts), ...[...design.journeys.values()].map(({ source }) => source)],
-      (id) =>
-        edgesFrom(design, id).flatMap((edge) =>
-          connections.some((unused) => unused.edge === edge) ? [] : edge.target,
-        ),
+    const reached = reachableFrom([...idsOf(starts), ...journeySources(design)], (id) =>
+      edgesFrom(design, id).flatMap((edge) => (connections.some((unused) => unused.edge === edge) ? [] : edge.target)),
     );
     return { nodeIds: [...design.nodes.keys()].filter((id) => !reached.has(id)), connections };
   });

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, mapValues, sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { calledRoutine } from "../model/model-queries.ts";
 import { callsOf, childSteps, forEachStep, usesStation } from "./program-walk.ts";
@@ -29,19 +29,13 @@ export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, rea
         const target = call === null ? undefined : calledRoutine(model, call);
         const station = target === undefined ? null : firstStation(target.program);
         if (call === null || station === null) continue;
-        const byRouter = byStation.get(station) ?? new Map<number, { calls: Set<number>; share: number }>();
-        byStation.set(station, byRouter);
-        const stream = byRouter.get(routine.node) ?? { calls: new Set<number>(), share: fraction };
-        stream.calls.add(call);
-        byRouter.set(routine.node, stream);
+        const byRouter = getOrCreate(byStation, station, () => new Map());
+        getOrCreate(byRouter, routine.node, () => ({ calls: new Set<number>(), share: fraction })).calls.add(call);
       }
     });
   }
-  return new Map(
-    [...byStation].map(([station, byRouter]) => [
-      station,
-      [...byRouter.values()].map(({ calls, share }) => ({ calls: [...calls], fraction: share })),
-    ]),
+  return mapValues(byStation, (byRouter) =>
+    [...byRouter.values()].map(({ calls, share }) => ({ calls: [...calls], fraction: share })),
   );
 }
 

@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ComplexVector, DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { massOf } from "./distribution-pieces.ts";
@@ -7,7 +8,7 @@ import { densitySeries, directTermsFor, octavePoints, type Series, sumSeries, ta
 export type LimitSide = "before" | "after";
 
 /** The probability that the latency exceeds t, and its density at t per ms. */
-export interface TailAndDensity {
+interface TailAndDensity {
   readonly tail: number;
   readonly density: number;
 }
@@ -53,11 +54,7 @@ export class TailSampler {
 const samplers = new WeakMap<LatencyDistribution, TailSampler>();
 
 export function samplerOf(distribution: LatencyDistribution): TailSampler {
-  const cached = samplers.get(distribution);
-  if (cached !== undefined) return cached;
-  const sampler = new TailSampler(distribution);
-  samplers.set(distribution, sampler);
-  return sampler;
+  return getOrCreate(samplers, distribution, () => new TailSampler(distribution));
 }
 
 /** Lazily computed series for P(latency > t) and its density, for t between two consecutive powers of two. */

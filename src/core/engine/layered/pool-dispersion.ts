@@ -1,6 +1,6 @@
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { type PopulationMetrics, queueLengthAt, throughputOf } from "./flow-equivalent-server.ts";
-import type { LayeredStation, Pool } from "./layered-station.ts";
+import { demandMsOf, type LayeredStation, type Pool } from "./layered-station.ts";
 
 export interface PoolDispersion {
   /**
@@ -34,7 +34,7 @@ export function computeDispersion(
     variabilityFactors,
   }: { readonly stations: readonly LayeredStation[]; readonly variabilityFactors: readonly number[] },
 ): PoolDispersion {
-  const cycleMs = pool.visits * pool.serviceMs;
+  const cycleMs = demandMsOf(pool);
   const throughputGain = Math.max(0, Math.min(1 / cycleMs, throughputOf(saturated) - throughputOf(belowSaturation)));
   const queueGrowth = stations.map(
     ({ stationIndex }) =>

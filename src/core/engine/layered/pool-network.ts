@@ -78,7 +78,7 @@ export class PoolNetwork {
     for (let length = Math.ceil(size * (mayNeedLargerPopulation ? 1.5 : 1)) + 1; ; length *= 2) {
       const { server, inner } = this.aggregateChildren(pool, Math.min(length, maxPopulation));
       const busyServers = server.map((metrics, population) =>
-        this.busyServersAt(pool.visits * pool.serviceMs, metrics, population),
+        this.busyServersAt(demandMsOf(pool), metrics, population),
       );
       const saturationPopulation = findPopulation(busyServers, size);
       if (saturationPopulation === null && length < maxPopulation) continue;
@@ -131,7 +131,7 @@ export class PoolNetwork {
     length = this.isParallel(pool) ? Math.min(MAX_POPULATION, 2 * maxPopulation) : maxPopulation,
   ): { readonly server: FlowEquivalentServer; readonly inner: ReadonlyMap<number, SolvedPool> } {
     const inner = new Map<number, SolvedPool>();
-    const cycleMs = pool.visits * pool.serviceMs;
+    const cycleMs = demandMsOf(pool);
     const delayMs = pool.children.reduce(
       (remainingMs, station) => remainingMs - demandMsOf(station) * (1 - (station.viaPool?.fraction ?? 0)),
       cycleMs,

@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
@@ -240,7 +241,7 @@ function queueDelayDistribution(
   });
   const first = 1 / fill.meanItems;
   const others = 1 - first;
-  const othersMs = others > 0 ? Math.max(0, fill.meanItemWaitMs - first * fill.meanMs) / others : 0;
+  const othersMs = ratioOrZero(Math.max(0, fill.meanItemWaitMs - first * fill.meanMs), others);
   const idle =
     fill.meanItemWaitMs === 0
       ? constantDistribution(0)

@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { arrivalCountDistribution } from "./arrival-count-distribution.ts";
 
 /** A single server that processes up to `size` items per batch. Times are in ms. */
@@ -11,7 +12,7 @@ export interface BulkService {
   readonly arrivalsPerMs: number;
 }
 
-export interface BulkServiceMeans {
+interface BulkServiceMeans {
   readonly meanWaitMs: number;
   readonly meanBatchSize: number;
   /** Mean service time of the batch that contains a given item. */
@@ -104,8 +105,7 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
   const matrix = starts.map(({ taken }) => {
     const row = new Float64Array(levels.length);
     for (const { items, probability } of taken) {
-      const ends = transitionCache.get(items) ?? transitionsAfter(items);
-      transitionCache.set(items, ends);
+      const ends = getOrCreate(transitionCache, items, () => transitionsAfter(items));
       addRow(row, ends, probability);
     }
     return row;

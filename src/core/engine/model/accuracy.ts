@@ -16,7 +16,7 @@ export function exact(model: string, source: string): Accuracy {
   return { kind: "exact", model, source, typicalErrorPercent: null };
 }
 
-export function approximation(model: string, source: string, typicalErrorPercent: number | null): Accuracy {
+export function approximation(model: string, source: string, typicalErrorPercent: number | null = null): Accuracy {
   return { kind: "approximation", model, source, typicalErrorPercent };
 }
 

@@ -1,14 +1,14 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, CallSite, TimeDistribution } from "./analysis-model.ts";
 
 /**
  * The failures that a proxy retries. Each value includes the previous one: connections that can't be opened, then
  * timeouts and dropped connections, then error responses.
  */
-export type RetryTrigger = "connect" | "timeout" | "any";
+type RetryTrigger = "connect" | "timeout" | "any";
 
 /** The instance that gets a retry: whichever the policy picks, the same one, a different one, or one not yet tried. */
-export type RetryTarget = "any" | "same" | "other" | "untried";
+type RetryTarget = "any" | "same" | "other" | "untried";
 
 /** Passive ejection, which takes an instance out of rotation because its requests fail. */
 export interface Ejection {
@@ -103,9 +103,8 @@ export function groupCallsByUpstream({ calls }: AnalysisModel): readonly Upstrea
   calls.forEach((site, index) => {
     const { proxy } = site;
     if (proxy === undefined) return;
-    const group = groups.get(proxy.upstream.id) ?? { upstream: proxy.upstream, calls: [] };
+    const group = getOrCreate(groups, proxy.upstream.id, () => ({ upstream: proxy.upstream, calls: [] }));
     group.calls.push({ index, site, proxy });
-    groups.set(proxy.upstream.id, group);
   });
   return [...groups.values()];
 }

@@ -59,7 +59,7 @@ export function ratioInterval(
   if (observed < MIN_REPLICATIONS) return tooShortEstimate("replications", observed, MIN_REPLICATIONS);
   const value = sum(numerators) / total;
   const residuals = denominators.map((denominator, index) => (numerators[index] ?? 0) - value * denominator);
-  const standardError = Math.sqrt((sum(residuals.map((item) => item * item)) * observed) / (observed - 1)) / total;
+  const standardError = Math.sqrt((sumBy(residuals, (item) => item * item) * observed) / (observed - 1)) / total;
   const halfWidth = studentTFactor(confidence, observed - 1) * standardError;
   return { kind: "interval", value, halfWidth, replications: observed };
 }

@@ -1,3 +1,4 @@
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { memoizeTransform } from "../latency/laplace-transform.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
@@ -7,7 +8,7 @@ import type { Outcome } from "./outcome.ts";
 
 /** Returns a placeholder distribution with the given mean and variance, for a request handler that isn't solved yet. */
 export function momentPlaceholder(meanMs: number, varianceMs2: number): LatencyDistribution {
-  return serviceTimeDistribution(meanMs, meanMs > 0 ? Math.sqrt(Math.max(0, varianceMs2)) / meanMs : 0);
+  return serviceTimeDistribution(meanMs, ratioOrZero(Math.sqrt(Math.max(0, varianceMs2)), meanMs));
 }
 
 /**

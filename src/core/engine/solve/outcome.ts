@@ -41,7 +41,7 @@ export function rejectionOutcome(probability: number): Outcome {
 
 /** Returns the probability that the visit never completes. */
 export function neverCompletesRatio(outcome: Outcome): number {
-  const total = outcome.succeeded + outcome.succeededLate + outcome.failed + outcome.failedLate;
+  const total = totalSuccessRatio(outcome) + outcome.failed + outcome.failedLate;
   return total > 1 - 1e-12 ? 0 : 1 - total;
 }
 

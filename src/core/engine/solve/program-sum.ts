@@ -1,6 +1,6 @@
 import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { maxOf, sum } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { calleesFirst } from "../flow/callees-first.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
@@ -9,7 +9,7 @@ import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 const STEPS_PER_ROUTINE = 100;
 
 /** Defines the quantity that `programSum` adds up, such as time or visits. */
-export interface SumRules {
+interface SumRules {
   /** Returns a step's own value, excluding nested steps. A call adds its network time multiplied by `networkMs`. */
   step(step: Program): number;
   readonly networkMs: number;
@@ -28,7 +28,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
   const oneOf = (options: readonly (readonly [number, number])[]): number =>
     isWorstCase
       ? maxOf(options, ([, value]) => value, 0)
-      : sum(options.map(([probability, value]) => probability * value));
+      : sumBy(options, ([probability, value]) => probability * value);
   // Process callees first to avoid stack overflow on long call chains.
   const sumCallees = (start: number): void => {
     const routines = calleesFirst(model, start, totals);
@@ -47,7 +47,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
   const totalOf = (program: Program): number => {
     switch (program.op) {
       case "sequence":
-        return sum(program.steps.map(totalOf));
+        return sumBy(program.steps, totalOf);
       case "hold":
         return rules.step(program) + totalOf(program.body);
       case "call":

@@ -1,3 +1,4 @@
+import { mapValues } from "#src/core/util/collections.ts";
 import { roundRobinArrivalScv } from "../flow/round-robin-streams.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
@@ -150,7 +151,7 @@ export function computeStationState(
   });
   return {
     ...state,
-    byJourney: new Map([...closed.byJourney].map(([journey, wait]) => [journey, withWait(wait)])),
+    byJourney: mapValues(closed.byJourney, withWait),
     ...(closed.open === null ? {} : { otherTraffic: withWait(closed.open) }),
   };
 }

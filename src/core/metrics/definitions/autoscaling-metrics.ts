@@ -1,9 +1,10 @@
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
-import { approximate, fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
+import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
 
 type Scaling = DataReport["autoscaling"][number];
 
-export const autoscaler = approximate(
+export const autoscaler = approximation(
   "Steady state of a horizontal autoscaler",
   "Kubernetes documentation, Horizontal Pod Autoscaling; ignores tolerance and scale-down delays",
   10,

@@ -1,11 +1,6 @@
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
-import {
-  approximate,
-  byDefinition,
-  exact,
-  type MetricDefinition,
-  type MetricDefinitions,
-} from "./metric-definition.ts";
+import { byDefinition, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
 
 export const cacheMetrics = {
   hitRatio: {
@@ -55,14 +50,14 @@ export const cacheMetrics = {
     unit: "share",
     read: ({ staleReadShare }) => staleReadShare,
     formula: "The fraction of reads that hit an entry whose key was written after it was cached",
-    exactness: approximate("Age of a renewal process and Poisson writes", "Cox 1962", 1),
+    exactness: approximation("Age of a renewal process and Poisson writes", "Cox 1962", 1),
   },
   meanAgeMs: {
     title: "mean entry age",
     unit: "time",
     read: ({ meanAgeMs }) => meanAgeMs,
     formula: "The mean time since an entry was cached, over all hits. This is half the TTL if entries only expire.",
-    exactness: approximate("Age of a renewal process", "Cox 1962", 1),
+    exactness: approximation("Age of a renewal process", "Cox 1962", 1),
   },
   maxAgeMs: {
     title: "max entry age",
@@ -79,7 +74,7 @@ export const cacheMetrics = {
     read: ({ refreshesPerSecond }) => refreshesPerSecond,
     formula:
       "The rate at which entries are read during the refresh window at the end of their TTL, at most once per entry",
-    exactness: approximate("Refresh-ahead by renewal reward", "Cox 1962", 1),
+    exactness: approximation("Refresh-ahead by renewal reward", "Cox 1962", 1),
   },
   stampedeCalls: {
     title: "stampede calls for the hottest key",
@@ -105,7 +100,7 @@ export const cacheMetrics = {
   },
 } satisfies MetricDefinitions<CacheReport>;
 
-export type CacheMetricName = keyof typeof cacheMetrics;
+type CacheMetricName = keyof typeof cacheMetrics;
 
 /** Returns the metrics that a cache's settings define, in display order. */
 export function availableCacheMetrics(

@@ -1,5 +1,6 @@
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
-import { exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 const asymptotic = exact("Asymptotic bounds of a closed network", "Muntz and Wong 1974; Lazowska et al. 1984, ch. 5");
 

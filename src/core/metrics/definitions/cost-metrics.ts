@@ -5,6 +5,7 @@ import { resources } from "#src/core/component-api/prices/resources.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { connectionName, nodeName } from "#src/core/design/names.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostFactor, CostLine } from "#src/core/results/cost-report.ts";
 import { descending, keyBy, sumBy } from "#src/core/util/collections.ts";
@@ -20,7 +21,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { changeDigits } from "#src/core/util/precision.ts";
 import { setInDesign } from "./assumptions.ts";
 import type { Assumption, ExplanationContext } from "./explanation.ts";
-import { exact, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinition, MetricDefinitions } from "./metric-definition.ts";
 
 const quantityTimesPrice = exact(
   "Quantity × unit price",

@@ -1,9 +1,10 @@
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import { approximate, exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 const byQuorums = exact("Quorums and majorities", "Gifford 1979; Lamport 1998");
-const byReplicationLag = approximate(
+const byReplicationLag = approximation(
   "Replication lag of the most current replica",
   "Network and write latency distributions, with Poisson writes. A standby applies writes as fast as the primary",
 );

@@ -1,6 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
 import { failedFractionOf } from "../failed-requests.ts";
@@ -16,13 +17,7 @@ import {
 import { formatLimitCause, formatLoadLimit } from "../text/format-verdict.ts";
 import { formatLimitingResource } from "../text/utilization-text.ts";
 import type { BreakdownItem, ExplanationContext } from "./explanation.ts";
-import {
-  approximate,
-  formatAmount,
-  type MetricDefinition,
-  type MetricDefinitions,
-  utilizationLaw,
-} from "./metric-definition.ts";
+import { formatAmount, type MetricDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
 import { retryMetrics } from "./retry-metrics.ts";
 
 const saturationPoints = (report: AnalysisReport, { design }: ExplanationContext): readonly BreakdownItem[] =>
@@ -35,11 +30,14 @@ function loadLimitExactness(report: AnalysisReport): Accuracy {
   const { loadLimit } = limitsOf(report);
   if (loadLimit?.cause === "retry-storm") return retryMetrics.timeToCollapse.exactness;
   if (loadLimit?.cause === "ejection")
-    return approximate("Birth-death process in the number of ejected instances", "Kleinrock 1975, Queueing Systems I");
-  const exactness = report.journeys.find(({ id }) => id === loadLimit?.journey)?.exactness ?? utilizationLaw;
+    return approximation(
+      "Birth-death process in the number of ejected instances",
+      "Kleinrock 1975, Queueing Systems I",
+    );
+  const exactness = findById(report.journeys, loadLimit?.journey)?.exactness ?? utilizationLaw;
   if (exactness.kind !== "simulated") return exactness;
   // A simulation covers only the current load, so a load limit that builds on one is an approximation.
-  return approximate(
+  return approximation(
     "Queueing formulas, corrected by a short simulation at the current load",
     "Most accurate if the current load is near the limit",
   );
@@ -86,7 +84,7 @@ export const designMetrics = {
     formula: "(errors + timeouts + requests above an overloaded component's capacity) / all requests",
     breakdown: ({ journeys }, { design }) =>
       journeys.map((journey) => [journeyName(design, journey.id), formatPercent(failedFractionOf([journey]))]),
-    exactness: approximate("Flow balance, with all components up", "Clients that give up and retry can fail more"),
+    exactness: approximation("Flow balance, with all components up", "Clients that give up and retry can fail more"),
   },
 } satisfies MetricDefinitions<AnalysisReport>;
 

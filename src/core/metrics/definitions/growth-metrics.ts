@@ -1,7 +1,8 @@
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { growthLimitTitles } from "../text/data-text.ts";
-import { exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 const compoundGrowth = exact(
   "Compound growth, integrated over the retention period",

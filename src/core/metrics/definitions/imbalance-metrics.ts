@@ -1,5 +1,6 @@
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 export const imbalanceMetrics = {
   busiestOverMean: {

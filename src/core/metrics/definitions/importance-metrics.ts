@@ -1,6 +1,7 @@
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 const byDerivative = exact(
   "Importance from one pass over the binary decision diagram",

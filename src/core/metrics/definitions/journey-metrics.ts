@@ -1,16 +1,11 @@
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
-import {
-  byDefinition,
-  exact,
-  type MetricDefinition,
-  type MetricDefinitions,
-  utilizationLaw,
-} from "./metric-definition.ts";
+import { byDefinition, type MetricDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
 import { availabilityFormula, outageExactness } from "./outage-metrics.ts";
 import { percentileFormula } from "./path-metrics.ts";
 

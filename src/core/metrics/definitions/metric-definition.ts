@@ -1,5 +1,4 @@
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
-import { approximation } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import {
   capitalize,
   type FormatOptions,
@@ -143,19 +142,9 @@ export function metricHeading<Row>({ title, shortTitle }: Pick<DisplayMetric<Row
   return shortTitle ?? capitalize(typeof title === "string" ? title : "");
 }
 
-export const exact = (model: string, source: string): Accuracy => ({
-  kind: "exact",
-  model,
-  source,
-  typicalErrorPercent: null,
-});
-
-export const approximate = (model: string, source: string, typicalErrorPercent: number | null = null): Accuracy =>
-  approximation(model, source, typicalErrorPercent);
-
 export const byDefinition = exact("Definition", "Design settings");
 export const trafficEquations = exact("Traffic equations", "Jackson 1957; Lazowska et al. 1984, ch. 3");
-export const fluidLimit = approximate(
+export const fluidLimit = approximation(
   "Fluid limit of a backlog",
   "Newell 1982, ch. 2; exact for means of a large backlog",
 );

@@ -1,4 +1,5 @@
 import { nodeName } from "#src/core/design/names.ts";
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
@@ -15,7 +16,7 @@ import { availabilityCaveat } from "../text/availability-text.ts";
 import { autoscaler } from "./autoscaling-metrics.ts";
 import { nodeCostMetric } from "./cost-metrics.ts";
 import type { ExplanationContext } from "./explanation.ts";
-import { approximate, byDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { byDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
 import { rateLimitMetrics } from "./rate-limit-metrics.ts";
 
 /** Throughput is exact if no requests are rejected. */
@@ -146,7 +147,7 @@ export const nodeMetrics = {
     unit: "availability",
     read: ({ availability }) => availability,
     formula: ({ availabilityFrom }) => uptimeFormulas[availabilityFrom],
-    exactness: approximate(
+    exactness: approximation(
       "Repairable units in steady state, with any failover independent of repair",
       "Trivedi and Bobbio 2017, ch. 4",
       1,

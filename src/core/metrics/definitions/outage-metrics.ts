@@ -1,7 +1,7 @@
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, DesignOutageReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import { approximate, exact, type MetricDefinition, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinition, MetricDefinitions } from "./metric-definition.ts";
 
 /** Outage metrics for a journey or the whole design. The design's downtime is its time with any impact. */
 export type Outages = OutageReport & { readonly availability: number; readonly impactMinutesPerYear?: number };
@@ -14,7 +14,7 @@ const byDecisionDiagram = exact(
   "Pivotal decomposition, independent components in steady state",
   "Barlow and Proschan 1975; Bryant 1986; Rauzy 1993",
 );
-const byBounds = approximate(
+const byBounds = approximation(
   "Upper bound on downtime for associated components, because the design is too large to solve exactly",
   "Esary, Proschan, and Walkup 1967",
 );

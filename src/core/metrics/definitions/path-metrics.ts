@@ -1,8 +1,9 @@
+import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { latencyDigits } from "#src/core/util/precision.ts";
-import { exact, type MetricDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { type MetricDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
 
 type Path = JourneyReport["paths"][number];
 

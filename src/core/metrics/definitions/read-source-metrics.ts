@@ -1,7 +1,7 @@
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, exact } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
-import { exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 type ReadSource = ReadReport["sources"][number];
 

@@ -1,14 +1,14 @@
-import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
-import { approximate, exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
-const typicalRange = approximate(
+const typicalRange = approximation(
   "Typical range for the strategy",
   "AWS whitepaper on disaster recovery in the cloud. The numbers are estimates from its descriptions",
 );
 const dataLossExactness: Record<NonNullable<RecoveryReport["lossFrom"]>, Accuracy> = {
   usual: typicalRange,
-  copies: approximate(
+  copies: approximation(
     "p99 cross-region replication lag",
     "Network and write latency distributions, with Poisson writes",
   ),

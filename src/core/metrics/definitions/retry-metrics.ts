@@ -1,5 +1,6 @@
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { approximate, exact, type MetricDefinitions } from "./metric-definition.ts";
+import type { MetricDefinitions } from "./metric-definition.ts";
 
 /** The limits of a component or of the whole design. */
 type RetryLimits = Pick<NodeReport, "retrySafeUpToLoad" | "retryStableUpToLoad" | "timeToCollapseSeconds">;
@@ -21,7 +22,7 @@ export const retryMetrics = {
     read: ({ retryStableUpToLoad }) => retryStableUpToLoad,
     formula:
       "The highest load at which the attempt rate, including the retries that its own timeouts cause, settles below capacity",
-    exactness: approximate(
+    exactness: approximation(
       "Highest load with a stable fixed point of the retry rate, by bisection",
       "Bronson et al. 2021. This is an upper bound, because random bursts can start a retry storm just below it",
     ),
@@ -33,7 +34,7 @@ export const retryMetrics = {
     read: ({ timeToCollapseSeconds }) => timeToCollapseSeconds ?? null,
     formula:
       "The mean time until random arrivals build a backlog so long that its timeouts cause enough retries to sustain it",
-    exactness: approximate(
+    exactness: approximation(
       "Mean first passage time of the backlog, as a birth-death process",
       "Usually within a factor of 3 of the simulator, because the time is exponentially sensitive to load. Stalls and bursty traffic make it shorter",
     ),

@@ -1,5 +1,6 @@
+import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { approximate, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
 
 export const shardMetrics = {
   utilization: {
@@ -25,7 +26,7 @@ export const shardMetrics = {
     digits: 2,
     read: ({ replicationLagMs }) => replicationLagMs,
     formula: "half the network round trip + queueing delay + time to apply a write",
-    exactness: approximate("Writes are applied like any other request", "Bailis et al. 2012, section 3"),
+    exactness: approximation("Writes are applied like any other request", "Bailis et al. 2012, section 3"),
   },
   failoverMs: {
     title: "failover time",

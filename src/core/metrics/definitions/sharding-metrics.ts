@@ -1,5 +1,6 @@
+import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
-import { approximate, exact, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
 
 export const shardingMetrics = {
   shards: {
@@ -71,7 +72,7 @@ export const shardingMetrics = {
     digits: 2,
     read: ({ scattered }) => scattered?.slowestP99Ms ?? null,
     formula: "p99 of the time until all queried shards respond",
-    exactness: approximate(
+    exactness: approximation(
       "Maximum of independent latencies",
       "Dean and Barroso 2013. Queues with correlated arrivals are slightly faster",
     ),

@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
-import { appendTo, descending, lookUpAll, sameMembers } from "#src/core/util/collections.ts";
+import { appendTo, descending, findById, lookUpAll, sameMembers } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { firstInteger, ratioOrZero } from "#src/core/util/numbers.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
@@ -118,7 +118,7 @@ function nodesAt(
   for (const [id, primary] of nodes) {
     const replicas = nodes.get(replicaSetId(id));
     if (replicas === undefined || isDerivedId(id)) continue;
-    const writes = point.edges.find((edge) => edge.id === replicationEdgeId(id))?.callsPerSecond ?? 0;
+    const writes = findById(point.edges, replicationEdgeId(id))?.callsPerSecond ?? 0;
     nodes.set(id, withReplicas(primary, replicas, Math.max(0, replicas.arrivalsPerSecond - writes)));
   }
   return nodes;
@@ -167,7 +167,7 @@ export function isLiveOverloaded({ offeredUtilization }: Pick<LiveNode, "offered
   return offeredUtilization !== null && offeredUtilization >= 1;
 }
 
-export interface BottleneckContext {
+interface BottleneckContext {
   readonly edges: Design["edges"];
   readonly analyzedBottleneck: string | null;
 }

@@ -13,7 +13,7 @@ import type { RunResult } from "#src/core/engine/simulation/results/run-result.t
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
 import { addTo, definedFields } from "#src/core/util/collections.ts";
-import { type Result, succeed } from "#src/core/util/result.ts";
+import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 import type { SimulationComparison } from "./simulation-comparison.ts";
 
@@ -116,7 +116,7 @@ function scenarioStateOf({
   const nodes = resolveNodes(design, catalog);
   if (!nodes.ok) return nodes;
   const applied = applyScenario(design, scenario, catalog);
-  return applied.ok ? applied : { ok: false, problem: [applied.problem] };
+  return applied.ok ? applied : fail([applied.problem]);
 }
 
 /**

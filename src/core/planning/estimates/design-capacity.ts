@@ -7,7 +7,7 @@ import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { maxOf, sum } from "#src/core/util/collections.ts";
+import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 
 /** A connection pool for a data store. */
 export interface ConnectionPoolSummary {
@@ -61,7 +61,7 @@ export function summarizeDesignCapacity(
   const journeys = [...design.journeys.values()];
   const rateOf = (operation: "read" | "write") => {
     const matching = journeys.filter((journey) => (journey.operation ?? "read") === operation);
-    return sum(matching.map((journey) => journeyPeakRate(design, journey)));
+    return sumBy(matching, (journey) => journeyPeakRate(design, journey));
   };
   const readsPerSecond = rateOf("read");
   const writesPerSecond = rateOf("write");
@@ -77,7 +77,7 @@ export function summarizeDesignCapacity(
   const reads = (report?.nodes ?? []).flatMap(({ id, cache }) =>
     cache !== undefined && caches.some(({ node }) => node.id === id) ? [cache] : [],
   );
-  const cacheReads = sum(reads.map((cache) => cache.readsPerSecond));
+  const cacheReads = sumBy(reads, (cache) => cache.readsPerSecond);
   const allPerSecond = readsPerSecond + writesPerSecond;
   const maxLoad = report && limitsOf(report).maxLoad;
   const rateOrNull = (rate: number) => (hasTraffic ? rate : null);
@@ -88,9 +88,9 @@ export function summarizeDesignCapacity(
     maxThroughputPerSecond: typeof maxLoad === "number" ? rateOrNull(maxLoad * allPerSecond) : null,
     limitDigits: report?.limitDigits,
     serverInstances: servers.length === 0 ? null : instancesOf(servers),
-    cacheBytes: caches.length === 0 ? null : sum(caches.map(({ settings }) => bytesOf(settings["memoryBytes"]))),
+    cacheBytes: caches.length === 0 ? null : sumBy(caches, ({ settings }) => bytesOf(settings["memoryBytes"])),
     cacheSkew: skews[0] ?? null,
-    hitRatio: cacheReads > 0 ? sum(reads.map((cache) => cache.hitRatio * cache.readsPerSecond)) / cacheReads : null,
+    hitRatio: cacheReads > 0 ? sumBy(reads, (cache) => cache.hitRatio * cache.readsPerSecond) / cacheReads : null,
     storeInstances: stores.length === 0 ? null : instancesOf(shards.length > 0 ? shards : stores),
     pools: (report?.edges ?? []).flatMap(({ id, connections }): ConnectionPoolSummary[] => {
       const target = stores.find(({ node }) => node.id === design.edges.get(id)?.target);

@@ -4,7 +4,7 @@ import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, edgeFix, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { descending, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { hazardRule, nodeRule } from "../evaluation/structural-rule.ts";
@@ -124,7 +124,7 @@ export const sharedVolume = hazardRule({
   source: "Amazon EC2 API reference: MultiAttachEnabled; Microsoft Learn, Share an Azure managed disk.",
   check(node) {
     if (node.kind !== "block-storage") return null;
-    const servers = [...new Set(node.callers.map(({ from }) => from))].filter(({ role }) => role === "server");
+    const servers = unique(node.callers.map(({ from }) => from)).filter(({ role }) => role === "server");
     const instances = sumBy(servers, instancesOf);
     if (instances <= instancesOf(node)) return null;
     return {

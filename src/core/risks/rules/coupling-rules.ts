@@ -3,7 +3,7 @@ import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure
 import { upstreamNodes, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { idsOf, maxBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
 import { hazardRule } from "../evaluation/structural-rule.ts";
@@ -20,12 +20,7 @@ const namesOf = (calls: readonly CallFacts[]): string =>
 
 /** Returns the required calls that most of one journey's requests make, which excludes alternatives. */
 function commonCalls(node: NodeFacts, { journey, perSecond }: NodeFacts["visits"][number]): readonly CallFacts[] {
-  const ids = new Set(
-    node
-      .calleesFor(journey.id)
-      .filter(isRequiredCall)
-      .map(({ id }) => id),
-  );
+  const ids = new Set(idsOf(node.calleesFor(journey.id).filter(isRequiredCall)));
   const isCommon = ({ to, callsPerSecond }: CallFacts): boolean =>
     callsPerSecond > 0 && to.visits.some((visit) => visit.journey === journey && visit.perSecond > 0.9 * perSecond);
   return node.callees.filter((call) => ids.has(call.id) && isCommon(call));

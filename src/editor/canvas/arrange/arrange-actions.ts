@@ -4,7 +4,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/style-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { isLocked } from "#src/core/design/queries.ts";
+import { canvasItems, isLocked } from "#src/core/design/queries.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
@@ -77,9 +77,7 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
       run() {
         const { ids } = selection();
         const { diagram } = state();
-        const children = [...diagram.nodes.values(), ...diagram.annotations.values()].filter((item) =>
-          ids.includes(item.parent ?? ""),
-        );
+        const children = canvasItems(diagram).filter((item) => ids.includes(item.parent ?? ""));
         const names = nodeNames(diagram, ids).join(", ");
         if (session.runOrNotify(`Ungroup ${names}`, removeItems, { ids, children: "lift" }))
           session.select(idsOf(children), []);

@@ -1,5 +1,5 @@
 import type { Design, Position } from "#src/core/design/document.ts";
-import { overlaps } from "#src/core/design/geometry/box.ts";
+import { bottomOf, overlaps } from "#src/core/design/geometry/box.ts";
 import { type Box, roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
@@ -91,7 +91,7 @@ function computeOffsetBelow(
   const all = [...removedBoxes, ...containerBoxes, ...annotationBoxes];
   if (!all.some((box) => occupied.some((other) => overlaps(box, other)))) return null;
   const [from, currentBounds] = [boundingBoxOf(all), boundingBoxOf(occupied)];
-  return { x: currentBounds.x - from.x, y: currentBounds.y + currentBounds.height + diagramGap - from.y };
+  return { x: currentBounds.x - from.x, y: bottomOf(currentBounds) + diagramGap - from.y };
 }
 
 function translateScene(scene: Scene, { x, y }: Position): Scene {

@@ -1,5 +1,13 @@
 import type { Position } from "#src/core/design/document.ts";
-import { areaOf, type Box, centerOf, containsPoint, expandBox } from "#src/core/design/geometry/box.ts";
+import {
+  areaOf,
+  type Box,
+  bottomOf,
+  centerOf,
+  containsPoint,
+  expandBox,
+  rightOf,
+} from "#src/core/design/geometry/box.ts";
 import { type Side, sides } from "#src/core/design/style/style.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import type { CanvasState } from "../canvas-state.ts";
@@ -23,8 +31,8 @@ const sideDepth = 20;
 export function sideCenter(box: Box, side: Side): Position {
   const border = {
     top: { y: box.y },
-    right: { x: box.x + box.width },
-    bottom: { y: box.y + box.height },
+    right: { x: rightOf(box) },
+    bottom: { y: bottomOf(box) },
     left: { x: box.x },
   };
   return { ...centerOf(box), ...border[side] };

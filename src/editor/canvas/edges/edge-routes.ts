@@ -4,7 +4,7 @@ import { expandBox, offsetBetween, overlaps, translate, zeroPoint } from "#src/c
 import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
+import { getOrCreate, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 export type Routes = ReadonlyMap<string, EdgeRoute>;
@@ -22,7 +22,7 @@ export function groupBoxesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<
     idsOf([...nodes.values()].filter(({ kind, collapsed }) => kindDirectory.isContainer(kind) && !collapsed)),
   );
   const frames = [...annotations.values()].filter(({ type }) => type === "frame");
-  return [...ids, ...idsOf(frames)].flatMap((id) => boxes.get(id) ?? []);
+  return lookUpAll(boxes, [...ids, ...idsOf(frames)]);
 }
 
 /** Routes all edges. Unchanged routes keep their object identity. */
@@ -138,7 +138,10 @@ export function findNearbyObstacles(
 }
 
 function surroundingsOf(nodeBoxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): Box {
-  const ends = edges.flatMap(({ source, target }) => [source, target]).flatMap((id) => nodeBoxes.get(id) ?? []);
+  const ends = lookUpAll(
+    nodeBoxes,
+    edges.flatMap(({ source, target }) => [source, target]),
+  );
   return expandBox(boundingBoxOf(ends), obstacleMargin);
 }
 

@@ -15,7 +15,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
-import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
+import { getOrCreate, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -146,18 +146,19 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
 function describeGroup({ card, inventory }: GroupAppearance, severity: Severity | null): string {
   const { name, caption, throughput, status, worstName } = card;
   const worst = status === null ? "" : `${worstName} ${formatCardMetric(status)}`.replace(/ util$/, " utilization");
-  return [
-    name,
-    "collapsed group",
-    caption,
-    inventory,
-    throughput === null ? "" : formatCardMetric(throughput).replace(/\w+\/s\b/, "per second"),
-    worst.trim(),
-    tagOf(card)?.toLowerCase() ?? (card.isBottleneck ? "bottleneck" : ""),
-    severity === null ? "" : `${severity} risk`,
-  ]
-    .filter((phrase) => phrase !== "")
-    .join(", ");
+  return joinNonEmpty(
+    [
+      name,
+      "collapsed group",
+      caption,
+      inventory,
+      throughput === null ? "" : formatCardMetric(throughput).replace(/\w+\/s\b/, "per second"),
+      worst.trim(),
+      tagOf(card)?.toLowerCase() ?? (card.isBottleneck ? "bottleneck" : ""),
+      severity === null ? "" : `${severity} risk`,
+    ],
+    ", ",
+  );
 }
 
 /** Summarizes the cards that a collapsed group's members would show, in the analysis, an outage, or a simulation. */

@@ -2,6 +2,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { distanceBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
+import { isSubset } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -26,7 +27,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
   let backgroundImages: readonly string[] = [];
 
   function spareBackgroundImages(): void {
-    if ([...touched.keys()].every((id) => backgroundImages.includes(id))) return;
+    if (isSubset([...touched.keys()], backgroundImages)) return;
     for (const id of backgroundImages) {
       touched.get(id)?.removeAttribute(erasedAttribute);
       touched.delete(id);

@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { consumeEvent, isWithin } from "#src/editor/widgets/dom-events.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { clientPoint } from "../focus.ts";
 import { rejectPalms } from "./palm-rejection.ts";
 
@@ -123,7 +124,6 @@ export function captureGestures(
  * deactivated.
  */
 function suppressNextClick(): void {
-  const stop = (event: Event) => event.stopPropagation();
-  window.addEventListener("click", stop, true);
-  setTimeout(() => window.removeEventListener("click", stop, true));
+  const stopListening = listen(window, "click", (event) => event.stopPropagation(), true);
+  setTimeout(stopListening);
 }

@@ -1,7 +1,8 @@
 import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { ascending, groupBy, idsOf } from "#src/core/util/collections.ts";
+import { groupEdgesBySource } from "#src/core/design/queries.ts";
+import { ascending, idsOf } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -15,7 +16,7 @@ const chipSelector = "[data-chip-of]";
 
 /** Returns all item IDs in reading order: row by row, with each node followed by its outgoing edges. */
 export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): readonly string[] {
-  const edgesBySource = groupBy(design.edges.values(), ({ source }) => source);
+  const edgesBySource = groupEdgesBySource(design);
   const rows: { readonly y: number; readonly members: { readonly id: string; readonly x: number }[] }[] = [];
   for (const [id, { x, y }] of [...boxes].sort(([, first], [, second]) => first.y - second.y)) {
     const row = rows.at(-1);

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { layoutCard } from "#src/core/appearance/card-content.ts";
+import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -34,7 +35,7 @@ function NameLabel({ id, name }: { readonly id: string; readonly name: string })
   const unitsPerPixel = useUnitsPerPixel();
   if (box === undefined) return null;
   const fontSize = label.fontSize * unitsPerPixel;
-  const transform = `translate(${box.x + box.width / 2}px, ${box.y + box.height + label.offset * unitsPerPixel}px) translateX(-50%)`;
+  const transform = `translate(${box.x + box.width / 2}px, ${bottomOf(box) + label.offset * unitsPerPixel}px) translateX(-50%)`;
   return (
     <CanvasPortal>
       <span className={styles["name"]} style={{ fontSize, transform }} dir="auto" aria-hidden="true" translate="no">

@@ -1,7 +1,15 @@
 import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box, Size } from "#src/core/design/geometry/box.ts";
-import { boxAround, centerOf, containsBox, overlapsCentered, pointBox } from "#src/core/design/geometry/box.ts";
+import {
+  type Box,
+  bottomOf,
+  boxAround,
+  centerOf,
+  containsBox,
+  overlapsCentered,
+  pointBox,
+  type Size,
+} from "#src/core/design/geometry/box.ts";
 import { findClearSpot } from "#src/core/design/layout/find-clear-spot.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
@@ -52,7 +60,7 @@ export function moveBelowText({ canvas, session }: CanvasTools, center: Position
     .sort(ascending(({ y }) => y));
   let { y } = center;
   for (const box of textBoxes)
-    if (overlapsCentered(box, { x: center.x, y }, size)) y = box.y + box.height + 8 + size.height / 2;
+    if (overlapsCentered(box, { x: center.x, y }, size)) y = bottomOf(box) + 8 + size.height / 2;
   return { x: center.x, y };
 }
 

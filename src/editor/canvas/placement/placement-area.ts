@@ -1,5 +1,5 @@
 import { cardScales } from "#src/core/appearance/card-layout.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
+import { rightOf, type Size } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -46,10 +46,7 @@ export function chooseNextDirection(tools: CanvasTools, from: string): Direction
   if (screen === null) return "right";
   const fits = (direction: Direction) => {
     const { x } = findFreePositionNextTo(obstacles, caller, direction, nodeSize);
-    const [left, right] = [
-      Math.min(x, diagramBounds.x),
-      Math.max(x + nodeSize.width, diagramBounds.x + diagramBounds.width),
-    ];
+    const [left, right] = [Math.min(x, diagramBounds.x), Math.max(x + nodeSize.width, rightOf(diagramBounds))];
     return right - left <= Math.max(screen.width, diagramBounds.width);
   };
   return directions.find(fits) ?? "down";

@@ -1,4 +1,4 @@
-import { type Box, expandBox, overlaps, type Size } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, expandBox, overlaps, rightOf, type Size } from "#src/core/design/geometry/box.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
 /** Gap between the toolbar and other items, in pixels. The gap to the selection also clears its handles. */
@@ -38,7 +38,7 @@ function findFreePosition(
   const blocked = [paddedNodeBox, ...others.map((box) => expandBox(box, gap)).filter((box) => overlaps(box, reach))];
   const centeredX = nodeBox.x + nodeBox.width / 2 - bar.width / 2;
   const clampToFrame = (value: number, length: number, size: number) => clamp(value, gap, size - length - gap);
-  const ys = blocked.flatMap((box) => [Math.floor(box.y - bar.height), Math.ceil(box.y + box.height)]);
+  const ys = blocked.flatMap((box) => [Math.floor(box.y - bar.height), Math.ceil(bottomOf(box))]);
   let best: { readonly box: Box; readonly distance: number } | null = null;
   for (const y of new Set(ys.map((top) => clampToFrame(top, bar.height, frame.height)))) {
     // A zoomed-out view can contain a thousand nodes, so try only nearby rows and test only the boxes in each row.
@@ -47,8 +47,8 @@ function findFreePosition(
       Math.min(maxDistance, best?.distance ?? maxDistance)
     )
       continue;
-    const inRow = blocked.filter((other) => other.y < y + bar.height && y < other.y + other.height);
-    const xs = [centeredX, ...inRow.flatMap((box) => [Math.floor(box.x - bar.width), box.x + box.width])];
+    const inRow = blocked.filter((other) => other.y < y + bar.height && y < bottomOf(other));
+    const xs = [centeredX, ...inRow.flatMap((box) => [Math.floor(box.x - bar.width), rightOf(box)])];
     for (const x of new Set(xs.map((left) => clampToFrame(left, bar.width, frame.width)))) {
       const box = { x, y, ...bar };
       const distance = distanceTo(paddedNodeBox, box, centeredX);

@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactElement, useState } from "react";
 import type { SequenceChip } from "#src/core/appearance/sequence/sequence-layout.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { resetRoute } from "#src/core/editing/journeys/call-commands.ts";
@@ -112,11 +112,7 @@ export function DraggedRow({ editor: { design, layout }, images, row, y, drop }:
   const isUp = drop !== null && drop.y < box.y;
   // The row rests against the drop line, so that it hides neither the line nor the call that it passes.
   const top = drop === null ? y - box.height / 2 : drop.y + (isUp ? -box.height - 5 : 7);
-  const end = Math.max(
-    arrow.fromX,
-    arrow.toX,
-    ...[labelBlock, ...row.chips].map((each) => each.box.x + each.box.width),
-  );
+  const end = Math.max(arrow.fromX, arrow.toX, ...[labelBlock, ...row.chips].map((each) => rightOf(each.box)));
   return (
     <div className={styles["drag"]} aria-hidden="true">
       {drop && <div className={styles["dropLine"]} style={{ top: drop.y }} />}

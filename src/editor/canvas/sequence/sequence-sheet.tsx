@@ -1,6 +1,7 @@
 import { GripVertical, Plus } from "lucide-react";
 import { type ReactElement, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -213,7 +214,7 @@ export function SequenceSheet({
 /** Outlines the step numbers, the title of the async work, and the note. */
 function pinnedClip({ participants, after, note, headerHeight, height }: SequenceLayout): string {
   const texts = [after?.title.box, note?.box].map((box) =>
-    box ? `M0 ${box.y - headerHeight - 1}H${box.x + box.width + 4}v${box.height + 2}H0Z` : "",
+    box ? `M0 ${box.y - headerHeight - 1}H${rightOf(box) + 4}v${box.height + 2}H0Z` : "",
   );
   return `path("M0 0H${(participants[0]?.box.x ?? 0) - 3.5}V${height}H0Z${texts.join("")}")`;
 }
@@ -286,8 +287,8 @@ function useRowFocus(
     if (!row || scroller === null || selected === undefined || row.matches(":active")) return;
     const { box, labelBlock, arrow } = selected;
     const nearest = (now: number, min: number, max: number): number => clamp(now, min, max);
-    const right = Math.max(arrow.toX, labelBlock.box.x + labelBlock.box.width) + 40 + layout.width - layout.latencyX;
-    const bottom = selected === layout.rows.at(-1) ? layout.height : box.y + box.height + 24;
+    const right = Math.max(arrow.toX, rightOf(labelBlock.box)) + 40 + layout.width - layout.latencyX;
+    const bottom = selected === layout.rows.at(-1) ? layout.height : bottomOf(box) + 24;
     scroller.scrollTo(
       selected === layout.rows[0]
         ? 0

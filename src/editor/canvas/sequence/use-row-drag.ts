@@ -1,5 +1,6 @@
 import { type PointerEvent, useState } from "react";
 import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { siblingsOf } from "./row-commands.ts";
@@ -68,7 +69,7 @@ export function useRowDrag(
 
 function findDrop(rows: readonly SequenceRow[], row: SequenceRow, y: number): RowDrag["drop"] {
   const siblings = siblingsOf(rows, row);
-  const above = siblings.find(({ box }) => box.y < row.box.y && y < box.y + box.height);
+  const above = siblings.find(({ box }) => box.y < row.box.y && y < bottomOf(box));
   if (above !== undefined) return { sibling: above, y: above.box.y };
   const below = siblings.findLast(({ box }) => box.y > row.box.y && y > box.y);
   if (below === undefined) return null;
@@ -76,5 +77,5 @@ function findDrop(rows: readonly SequenceRow[], row: SequenceRow, y: number): Ro
     rows.findLast(
       ({ key, isAfterResponse }) => key.startsWith(`${below.key}/`) && isAfterResponse === below.isAfterResponse,
     ) ?? below;
-  return { sibling: below, y: box.y + box.height };
+  return { sibling: below, y: bottomOf(box) };
 }

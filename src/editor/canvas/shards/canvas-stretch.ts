@@ -1,5 +1,13 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, bottomRightOf, boxAround, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
+import {
+  type Box,
+  bottomOf,
+  bottomRightOf,
+  boxAround,
+  centerOf,
+  overlaps,
+  rightOf,
+} from "#src/core/design/geometry/box.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 
@@ -66,7 +74,7 @@ export function stretchAround(
   enclosing: readonly Box[],
 ): CanvasStretch {
   const push = { left: 0, right: 0, top: 0, bottom: 0 };
-  const [right, bottom] = [expanded.x + expanded.width, expanded.y + expanded.height];
+  const [right, bottom] = [rightOf(expanded), bottomOf(expanded)];
   for (const area of enclosing) {
     push.left = Math.max(push.left, area.x - expanded.x + areaPadding);
     push.right = Math.max(push.right, right + areaPadding - area.x - area.width);
@@ -80,10 +88,10 @@ export function stretchAround(
   type Exit = readonly [side: keyof typeof push, distance: number];
   const exitsOf = (box: Box): readonly Exit[] => {
     const exits: Exit[] = [];
-    if (box.x + box.width <= card.x) exits.push(["left", box.x + box.width - cleared.x]);
-    if (box.x >= card.x + card.width) exits.push(["right", cleared.x + cleared.width - box.x]);
-    if (box.y + box.height <= card.y) exits.push(["top", box.y + box.height - cleared.y]);
-    if (box.y >= card.y + card.height) exits.push(["bottom", cleared.y + cleared.height - box.y]);
+    if (rightOf(box) <= card.x) exits.push(["left", rightOf(box) - cleared.x]);
+    if (box.x >= rightOf(card)) exits.push(["right", rightOf(cleared) - box.x]);
+    if (bottomOf(box) <= card.y) exits.push(["top", bottomOf(box) - cleared.y]);
+    if (box.y >= bottomOf(card)) exits.push(["bottom", bottomOf(cleared) - box.y]);
     return exits;
   };
   // Items in the card's row or column have one way out. Moving them first often clears the diagonal ones too.

@@ -8,6 +8,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -24,23 +25,24 @@ export function describeNodeForScreenReader(
 ): string {
   const { throughput, status } = card;
   const utilization = status?.label === "util" ? `utilization ${status.value}` : "";
-  return [
-    card.name,
-    card.product === undefined || card.caption.includes(card.product) ? "" : card.product,
-    describeType(kind, card.caption),
-    card.zones ?? "",
-    utilization,
-    card.mark === undefined ? stateLabels[card.state] : `${card.mark.role}: ${card.mark.text}`,
-    throughput === null ? "" : `${throughput.value} ${throughput.label.replace(/^\w+\/s\b/, "per second")}`,
-    status === null || utilization !== ""
-      ? ""
-      : formatCardMetric({ ...status, label: status.fullLabel ?? status.label }),
-    status?.prefix === "Hot:" ? "hot shard" : "",
-    card.isBottleneck ? "bottleneck" : "",
-    ...riskPhrases(severity),
-  ]
-    .filter((phrase) => phrase !== "")
-    .join(", ");
+  return joinNonEmpty(
+    [
+      card.name,
+      card.product === undefined || card.caption.includes(card.product) ? "" : card.product,
+      describeType(kind, card.caption),
+      card.zones ?? "",
+      utilization,
+      card.mark === undefined ? stateLabels[card.state] : `${card.mark.role}: ${card.mark.text}`,
+      throughput === null ? "" : `${throughput.value} ${throughput.label.replace(/^\w+\/s\b/, "per second")}`,
+      status === null || utilization !== ""
+        ? ""
+        : formatCardMetric({ ...status, label: status.fullLabel ?? status.label }),
+      status?.prefix === "Hot:" ? "hot shard" : "",
+      card.isBottleneck ? "bottleneck" : "",
+      ...riskPhrases(severity),
+    ],
+    ", ",
+  );
 }
 
 const stateLabels: Readonly<Record<CardAppearance["state"], string>> = {

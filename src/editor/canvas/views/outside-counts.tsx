@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
+import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -32,11 +33,7 @@ function OutsideCount({ id, ends }: { readonly id: string; readonly ends: readon
   const design = session.getDesign();
   const count = `${nodeName(design, id)} has ${formatQuantity(ends.length, "connection")} outside this view.`;
   return (
-    <div
-      className={`${styles["outside"]} nopan`}
-      style={{ left: box.x + box.width, top: box.y + box.height }}
-      data-chip-of={id}
-    >
+    <div className={`${styles["outside"]} nopan`} style={{ left: rightOf(box), top: bottomOf(box) }} data-chip-of={id}>
       <IconButton
         tabIndex={-1}
         label={`${count} Add ${nodeNames(design, unique(ends)).join(", ")}.`}

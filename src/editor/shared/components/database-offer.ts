@@ -7,7 +7,7 @@ import { distanceBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { absolutePosition, callsFrom, connectedNodeIds, edgesTo, isLocked } from "#src/core/design/queries.ts";
-import { lookUpAll, minBy } from "#src/core/util/collections.ts";
+import { hasKeys, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { additions, applyAddition, databaseAddition } from "./add-to-database.ts";
 
@@ -22,7 +22,7 @@ export interface DatabaseOffer {
 export function findDatabaseOffer(design: Design, node: DesignNode): DatabaseOffer | null {
   const addition = additions.get(node.kind);
   if (addition === undefined) return null;
-  const isConfigured = Object.keys(userSettings(node)).length > 0 || node.settings?.["failoverOnly"] === true;
+  const isConfigured = hasKeys(userSettings(node)) || node.settings?.["failoverOnly"] === true;
   const database = chooseDatabase(design, node);
   if (database === undefined || isConfigured || isLocked(design, node.id)) return null;
   const callsOthers = callsFrom(design, node.id).some(({ target }) => target !== database.id);

@@ -1,5 +1,6 @@
 import { ChevronRight, Table2, Trash2 } from "lucide-react";
 import { type JSX, type ReactNode, type Ref, type SubmitEvent, useContext, useEffect, useRef, useState } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -43,7 +44,7 @@ export function RecordList({ label, rows, addField, onDelete, onShow }: RecordLi
   const input = useRef<HTMLInputElement>(null);
   const form = useRef<HTMLDivElement>(null);
   const session = useSessionCommands();
-  const requested = useUi(requestedRecordSlice, (id) => rows.find((row) => row.id === id)?.id);
+  const requested = useUi(requestedRecordSlice, (id) => findById(rows, id)?.id);
   useEffect(() => {
     if (requested === undefined) return;
     setOpenId(requested);
@@ -112,7 +113,7 @@ export function RecordList({ label, rows, addField, onDelete, onShow }: RecordLi
   );
 }
 
-export interface AddFieldProps {
+interface AddFieldProps {
   readonly noun: string;
   readonly placeholder: string;
   readonly hint: string;

@@ -5,7 +5,7 @@ import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Annotation, Command } from "#src/core/design/document.ts";
 import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import { boxAround, centerOf, roundPoint } from "#src/core/design/geometry/box.ts";
+import { bottomOf, boxAround, centerOf, roundPoint } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { placeNotes } from "#src/core/design/layout/place-notes.ts";
@@ -40,7 +40,7 @@ const addTable: Command<Annotation> = (design, table) => {
   const store = design.entities.get(table.of ?? "")?.store ?? "";
   const card = nodeBoxes.get(store);
   const size = annotationSize(table);
-  const below = { x: bounds.x, y: bounds.y + bounds.height + rowGap };
+  const below = { x: bounds.x, y: bottomOf(bounds) + rowGap };
   const position = roundPoint(card ? boxAround(centerOf(card), size) : below);
   const ends = [{ at: store }, { at: table.id }] as const;
   const arrow: Annotation = { id: nextId(design, "arrow"), type: "arrow", dash: "dotted", ends };

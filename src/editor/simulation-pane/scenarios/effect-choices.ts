@@ -4,6 +4,7 @@ import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { definedFields, findById, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
@@ -24,7 +25,7 @@ export type EffectChoice =
   | "release"
   | "scale";
 
-export interface EffectAmountField {
+interface EffectAmountField {
   readonly label: string;
   readonly unit: string;
   /** The default, in the displayed unit. */
@@ -109,7 +110,7 @@ function isChoice(name: string): name is EffectChoice {
 export function effectChoiceOf(design: Design, effect: ScenarioEffect): EffectChoice {
   switch (effect.type) {
     case "down": {
-      const kind = catalog.get(design.nodes.get(effect.target ?? "")?.kind ?? "");
+      const kind = kindOfNode(design, catalog, effect.target ?? "");
       if (kind?.isContainer ?? parseZoneId(effect.target ?? "") !== null) return "zone-down";
       return effect.amount === undefined ? "part-down" : "instances-down";
     }
@@ -120,7 +121,7 @@ export function effectChoiceOf(design: Design, effect: ScenarioEffect): EffectCh
   }
 }
 
-export interface EffectTarget {
+interface EffectTarget {
   readonly id: string;
   readonly name: string;
 }

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import type { SliderScale } from "../fields/slider-scale.ts";
 
 export type LineTone = "load" | "ink" | "muted" | "near" | "over";
@@ -11,7 +12,7 @@ export interface LineAxis {
   readonly max?: number;
 }
 
-export interface LineSeries {
+interface LineSeries {
   readonly label: string;
   /** One value for each entry in `x`. Null leaves a gap. */
   readonly values: readonly (number | null)[];
@@ -104,7 +105,7 @@ export function layoutLabelRow(
   low: number,
   high: number,
 ): readonly number[] {
-  const placed = labels.map(({ at, width }, index) => ({ at, width, index })).sort((a, b) => a.at - b.at);
+  const placed = labels.map(({ at, width }, index) => ({ at, width, index })).sort(ascending(({ at }) => at));
   let start = low;
   for (const label of placed) {
     label.at = Math.max(label.at, start + label.width / 2);
@@ -115,7 +116,7 @@ export function layoutLabelRow(
     label.at = Math.min(label.at, end - label.width / 2);
     end = label.at - label.width / 2 - gap;
   }
-  return placed.sort((a, b) => a.index - b.index).map((label) => label.at);
+  return placed.sort(ascending(({ index }) => index)).map((label) => label.at);
 }
 
 /**

@@ -12,7 +12,7 @@ import { countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { findTwins } from "#src/core/design/layout/find-twins.ts";
 import { type GridItem, gridGraphsOf, isCard } from "#src/core/design/layout/grid-graph.ts";
 import { findChains } from "#src/core/design/layout/grid-preferences.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, minOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 
 /** The number of times that a layout has each flaw. */
@@ -36,7 +36,7 @@ export function findFlaws(design: Design, boxes: ReadonlyMap<string, Box>): Flaw
   const offsetOf = (from: GridItem, to: GridItem): Position =>
     offsetBetween(centerOf(boxOf(from)), centerOf(boxOf(to)));
   /** Returns how far two items are from sharing a row or a column. */
-  const skewOf = (from: GridItem, to: GridItem): number => Math.min(...Object.values(offsetOf(from, to)).map(Math.abs));
+  const skewOf = (from: GridItem, to: GridItem): number => minOf(Object.values(offsetOf(from, to)), Math.abs);
   const insetOf = (group: GridItem, item: GridItem): Position => {
     const { x, y } = offsetOf(group, item);
     return { x: Math.abs(x), y: Math.abs(y) };

@@ -6,13 +6,13 @@ import { minContainerWidth, shownSize } from "#src/core/design/geometry/shown-si
 import { endpointsInLayoutOrder, type FlowDirection } from "#src/core/design/layout/flow-direction.ts";
 import type { Placement } from "#src/core/design/layout/grid-layout.ts";
 import { columnGap, containerPadding, nodeSize, rowGap } from "#src/core/design/node-sizes.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupNodesByParent } from "#src/core/design/queries.ts";
 
 export type RunElk = (graph: ElkNode) => Promise<ElkNode>;
 
 /** Lays out a design and its groups in straight layers, whatever their size, with one run of ELK. */
 export async function layeredLayout(design: Design, direction: FlowDirection, runElk: RunElk): Promise<Placement> {
-  const members = groupBy(design.nodes.values(), ({ parent }) => parent);
+  const members = groupNodesByParent(design);
   const options = {
     "elk.direction": direction.toUpperCase(),
     "elk.hierarchyHandling": "INCLUDE_CHILDREN",

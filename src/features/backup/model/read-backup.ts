@@ -7,7 +7,7 @@ import type { ReadableDesign, StoredDesign, StoredVersion } from "#src/core/desi
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import {
@@ -25,7 +25,7 @@ import {
 import { isRecoveredList, readRecoveredList } from "./recovery-export.ts";
 
 /** A design in a backup. `read` decompresses it on demand. */
-export interface BackupEntry {
+interface BackupEntry {
   readonly name: string;
   readonly goals: readonly unknown[];
   read(): Result<ReadableDesign, readonly Problem[]>;
@@ -160,7 +160,7 @@ function toReadableDesign(design: StoredDesign, kinds: KindDirectory): Result<Re
 }
 
 function newestFirst(versions: readonly StoredVersion[]): readonly StoredVersion[] {
-  return versions.toSorted((left, right) => right.revision - left.revision);
+  return versions.toSorted(descending(({ revision }) => revision));
 }
 
 function summarizeDesign({ name, nodes, edges }: Design): Pick<ReadableDesign, "name" | "nodeCount" | "edgeCount"> {

@@ -3,6 +3,7 @@ import { findImageRefs, type ImageDataByRef, resolveImageRefsInText } from "#src
 import type { StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import {
   designPath,
   type InterviewRow,
@@ -16,7 +17,7 @@ import {
   versionPath,
 } from "./backup-format.ts";
 
-export interface BackupWriter {
+interface BackupWriter {
   /** Returns false if the design would exceed the backup's size limit. */
   add(design: StoredDesign, goals?: readonly unknown[]): boolean;
   /** Returns false if the recording has an invalid ID or would exceed the size limit. */
@@ -77,7 +78,7 @@ export function createBackupWriter(
       });
       skippedVersions += design.versions.length - versions.length;
       const { text: _, pictures: __, ...row } = design;
-      rows.push({ ...row, id, goals, versions: versions.toSorted((left, right) => left.revision - right.revision) });
+      rows.push({ ...row, id, goals, versions: versions.toSorted(ascending(({ revision }) => revision)) });
       return true;
     },
     addInterview(row, text) {

@@ -1,4 +1,5 @@
 import type { StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
+import { isObject } from "#src/core/util/collections.ts";
 import { listLocalBackupIds, openLocalBackupFolder, readLocalBackup } from "#src/editor/storage/local-backup-files.ts";
 import {
   openExistingDatabase,
@@ -8,7 +9,7 @@ import {
 } from "#src/editor/storage/raw-records.ts";
 
 /** Reads this browser's designs one at a time, using only browser APIs. */
-export interface StoredDesignReader {
+interface StoredDesignReader {
   readonly ids: readonly string[];
   read(id: string): Promise<StoredDesign | null>;
   close(): void;
@@ -93,7 +94,7 @@ async function readRecords(database: IDBDatabase, table: string, id: string): Pr
 }
 
 function readTimestamps(value: unknown): Pick<StoredDesign, "savedAtMs" | "createdAtMs" | "trashedAtMs"> {
-  const fields = new Map<string, unknown>(typeof value === "object" && value !== null ? Object.entries(value) : []);
+  const fields = new Map<string, unknown>(isObject(value) ? Object.entries(value) : []);
   const time = (name: string) => {
     const atMs = fields.get(name);
     return typeof atMs === "number" ? atMs : null;

@@ -1,5 +1,5 @@
 import { editDistance } from "#src/core/util/closest-match.ts";
-import { descending, maxOf } from "#src/core/util/collections.ts";
+import { descending, isSubset, maxOf } from "#src/core/util/collections.ts";
 import { singular, toTokens } from "#src/core/util/words.ts";
 import { guidePages } from "./contents.ts";
 import { claimsOf, type GuidePage } from "./page.ts";
@@ -69,7 +69,7 @@ function correctTypo(stem: string): string {
   return entries.flatMap(({ words }) => words).find(isNear) ?? stem;
 }
 
-export interface GuideHit {
+interface GuideHit {
   readonly page: GuidePage;
   /**
    * How well the page matches. `named`: the query matches a keyword phrase. `about`: every query term is in the
@@ -88,9 +88,9 @@ export function searchGuide(query: string): readonly GuideHit[] {
   const hits = entries.flatMap((entry) => {
     const weights = stems.map((stem) => weightOf(entry, stem));
     if (!weights.some((weight) => weight > 0)) return [];
-    const phraseLength = maxOf(entry.names, (name) => (name.every((word) => stems.includes(word)) ? name.length : 0));
+    const phraseLength = maxOf(entry.names, (name) => (isSubset(name, stems) ? name.length : 0));
     const matchesAllTerms = weights.every((weight) => weight >= minTopicWeight);
-    const isAsTyped = matchesAllTerms && typedStems.every((stem) => stems.includes(stem));
+    const isAsTyped = matchesAllTerms && isSubset(typedStems, stems);
     const match: GuideHit["match"] = !isAsTyped ? "loose" : phraseLength >= stems.length ? "named" : "about";
     return {
       page: entry.page,

@@ -6,7 +6,7 @@ import { diffFindings, type EvaluatedState, type FindingDiff } from "#src/core/c
 import { diffDesigns } from "#src/core/design/change.ts";
 import { restoreVersion } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { valueOrNull } from "#src/core/util/result.ts";
+import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import type {
   AnalysisEngine,
   Clock,
@@ -66,7 +66,7 @@ export interface VersionHistory {
   close(): void;
 }
 
-export interface VersionHistoryOptions {
+interface VersionHistoryOptions {
   readonly live: Session;
   /** The read-only session that displays the selected version. */
   readonly viewer: Session;
@@ -113,7 +113,7 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
 
   async function read(revision: number): Promise<StorageResult<Design>> {
     const cached = cache.get(revision);
-    if (cached !== undefined) return { ok: true, value: cached };
+    if (cached !== undefined) return succeed(cached);
     const loaded = await storage.loadSnapshot(designId, revision);
     if (!loaded.ok) {
       update(revision, { problem: loaded.problem.message });

@@ -1,4 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
   addWarning,
@@ -68,12 +69,10 @@ export class Chart {
 
   /** Gets or creates a component. Its name defaults to its key. */
   component(key: string, at: SourceLocation): ChartNode {
-    const known = this.nodes.get(key);
-    if (known !== undefined) return known;
-    checkCount(this.nodes.size + 1, "components", at);
-    const node: ChartNode = { key, at, name: key, isGroup: false };
-    this.nodes.set(key, node);
-    return node;
+    return getOrCreate(this.nodes, key, () => {
+      checkCount(this.nodes.size + 1, "components", at);
+      return { key, at, name: key, isGroup: false };
+    });
   }
 
   /** Gets a component, or creates it in the group that's open. */

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { productsIn } from "#src/core/inference/names/parse-name.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import { parseCallOptions } from "../../text-syntax/read-label.ts";
@@ -45,7 +46,7 @@ export function readCaption(details: readonly string[]): Pick<ChartNode, "techno
   return {
     ...(technology && { technology }),
     sizes: Object.assign({}, ...sizes),
-    ...(Object.keys(settings).length > 0 && { settings }),
+    ...(hasKeys(settings) && { settings }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { isSubset } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { baseName, folderOf, joinPath } from "../../import/paths.ts";
 import type { Environment } from "./interpolate.ts";
@@ -38,7 +39,7 @@ export function selectFiles(
   if (list !== undefined && (isFolder || isBaseFile(given[0]))) {
     const paths = list.text.split(outer.get("COMPOSE_PATH_SEPARATOR")?.text || /[:;]/).filter((path) => path !== "");
     const files = paths.flatMap((text) => loader.follow({ text, at: list.at }) ?? []);
-    if (files[0] !== undefined && (isFolder || others.every((file) => files.includes(file)))) {
+    if (files[0] !== undefined && (isFolder || isSubset(others, files))) {
       loader.warnings.push({
         message: `COMPOSE_FILE selects ${files.map(({ path }) => path).join(", ")}.`,
         at: list.at,

@@ -1,4 +1,4 @@
-import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
+import { areaOf, bottomOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { descending, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -134,7 +134,7 @@ function findTitle(frame: Visual, inner: readonly Visual[], near: readonly Visua
     // An icon is the title only if its caption is on the border.
     .filter((one) => one.role === "text" || (one.role === "component" && one.label !== "" && gapY(one.box, box) <= 0));
   return findCheapest([...inner, ...outer], (text) => {
-    const [top, bottom] = [text.box.y - box.y, box.y + box.height - text.box.y - text.box.height];
+    const [top, bottom] = [text.box.y - box.y, bottomOf(box) - text.box.y - text.box.height];
     if (text.absorbedBy !== undefined || isSentence(text.label)) return Number.POSITIVE_INFINITY;
     if (top < 0) return 15 + Math.max(0, gapY(text.box, box));
     if (top <= titleReach) return top / 3;

@@ -1,21 +1,20 @@
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { pointBox } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, pointBox, rightOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 
 /** Returns the horizontal distance between two boxes, or the negated width of their overlap. */
-export const gapX = (a: Box, b: Box): number => Math.max(a.x, b.x) - Math.min(a.x + a.width, b.x + b.width);
-export const gapY = (a: Box, b: Box): number => Math.max(a.y, b.y) - Math.min(a.y + a.height, b.y + b.height);
+export const gapX = (a: Box, b: Box): number => Math.max(a.x, b.x) - Math.min(rightOf(a), rightOf(b));
+export const gapY = (a: Box, b: Box): number => Math.max(a.y, b.y) - Math.min(bottomOf(a), bottomOf(b));
 
 export const distanceBetween = (a: Box, b: Box): number => Math.hypot(Math.max(0, gapX(a, b)), Math.max(0, gapY(a, b)));
 
 export const distanceToBox = (point: Position, box: Box): number => distanceBetween(pointBox(point), box);
 
 export function distanceToBorder(point: Position, box: Box): number {
-  const inset = Math.min(point.x - box.x, box.x + box.width - point.x, point.y - box.y, box.y + box.height - point.y);
+  const inset = Math.min(point.x - box.x, rightOf(box) - point.x, point.y - box.y, bottomOf(box) - point.y);
   return inset > 0 ? inset : distanceToBox(point, box);
 }
 

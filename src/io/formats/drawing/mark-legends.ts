@@ -1,4 +1,4 @@
-import { containsPoint } from "#src/core/design/geometry/box.ts";
+import { bottomOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -36,7 +36,7 @@ export function markLegends(visuals: readonly Visual[], wires: readonly Wire[]):
       for (const entry of entries) {
         for (const near of findNear(entry.box, Math.max(entryGap, 2.5 * title.shape.fontSize))) {
           const isEntry = near.parent === parent && near.children.length === 0;
-          if (isEntry && isLoose(near) && near.box.y + near.box.height > title.box.y) entries.add(near);
+          if (isEntry && isLoose(near) && bottomOf(near.box) > title.box.y) entries.add(near);
         }
       }
     }

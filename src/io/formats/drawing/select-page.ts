@@ -1,6 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { ascending, keyBy, lookUpAll, maxBy, minBy } from "#src/core/util/collections.ts";
+import { ascending, excluding, keyBy, lookUpAll, maxBy, minBy } from "#src/core/util/collections.ts";
 import { findIslands } from "../../import/find-islands.ts";
 import type { ImportedComponent, ImportedGraph, ImportWarning } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
@@ -104,7 +104,7 @@ function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
   let areas: Box[] = [];
   for (const { box } of seeds) {
     const near = areas.filter((area) => distanceBetween(area, box) < minGap);
-    areas = [...areas.filter((area) => !near.includes(area)), boundingBoxOf([box, ...near])];
+    areas = [...excluding(areas, near), boundingBoxOf([box, ...near])];
   }
   if (areas.length < 2) return [];
   const areaOf = (box: Box | undefined) => minBy(areas, (area) => distanceBetween(area, box ?? area));

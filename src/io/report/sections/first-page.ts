@@ -22,7 +22,7 @@ import { verdictBanner } from "./verdict.ts";
 /** In points. It allows for the error of `estimateHeight`. */
 const usableHeight = textArea.height - 10;
 
-export interface FirstPage {
+interface FirstPage {
   readonly blocks: Blocks;
   /** Empty if the diagram is in `blocks`. */
   readonly diagramPage: Blocks;
@@ -133,7 +133,7 @@ function actionSection({ design, actions, scalingPlan }: ReportContext): Blocks 
       ],
       actions.map((action, index) => [
         String(index + 1),
-        { text: action.title, isStrong: true },
+        strong(action.title),
         action.benefit,
         formatActionCost(action),
       ]),

@@ -12,8 +12,7 @@ import { svgRoot } from "../svg-root.ts";
 import { escapeXml, svgRect } from "../svg-text.ts";
 import { drawSequence } from "./draw-sequence.ts";
 
-export interface SequenceImageOptions
-  extends Pick<RenderOptions, "theme" | "background" | "title" | "logos" | "withSource"> {
+interface SequenceImageOptions extends Pick<RenderOptions, "theme" | "background" | "title" | "logos" | "withSource"> {
   /** The image's accessible name. */
   readonly name: string;
   readonly margin?: number;

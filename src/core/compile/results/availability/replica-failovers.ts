@@ -10,6 +10,7 @@ import {
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { eitherDown, type FailureMetrics, failoverMetrics } from "#src/core/engine/reliability/repairable-units.ts";
+import { onlyItem } from "#src/core/util/collections.ts";
 import { hourMs } from "#src/core/util/time-units.ts";
 import { failureComponentOf, type KeyScope, nodeFailures } from "./failure-components.ts";
 import { zoneSharesOf } from "./zone-failures.ts";
@@ -103,10 +104,7 @@ export function withReplicaFailovers(
     const { units, failover } = nodeFailures(node.kind, node.rawSettings, scope, zones);
     const containerFailures = containersOf(resolved.design.nodes, node.node)
       .flatMap(({ id }) => nodes[nodeIndexOf(resolved, id)] ?? [])
-      .reduce<FailureMetrics>(
-        eitherDown,
-        (zones.length === 1 ? zones[0] : undefined) ?? { unavailability: 0, failuresPerHour: 0 },
-      );
+      .reduce<FailureMetrics>(eitherDown, onlyItem(zones) ?? { unavailability: 0, failuresPerHour: 0 });
     const failoverDowntimeOf = (failures: FailureMetrics) => failoverMetrics(failures, afterMs / hourMs);
     // Failovers to a standby already cover every failure of the primary, and so does the SLA of a cluster.
     const isCounted = failover !== null || replicasUnderSla(resolved, each).length === each.replicas.length;

@@ -9,7 +9,6 @@ import type { JourneyDependency } from "./journey-dependencies.ts";
 /** A node where the failure of one instance fails requests until it's repaired. */
 export interface SinglePoint {
   readonly node: string;
-  readonly journeys: readonly string[];
   /** The fraction of each affected journey's requests that fail, by journey ID. */
   readonly errorRates: ReadonlyMap<string, number>;
 }
@@ -47,7 +46,7 @@ export function singlePointsOfFailure(
       ratesByNode.set(node.node.id, rates.set(model.journeyIds[journey] ?? "", errorRate));
     }
   });
-  return [...ratesByNode].map(([node, errorRates]) => ({ node, journeys: [...errorRates.keys()], errorRates }));
+  return [...ratesByNode].map(([node, errorRates]) => ({ node, errorRates }));
 }
 
 function hasSpareInstance({ resolved }: CompiledDesign, node: ResolvedNode): boolean {

@@ -1,3 +1,4 @@
+import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
@@ -25,7 +26,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
       // Skip an overloaded consumer, because its overload finding already reports the backlog.
       if (to.metrics.saturatedBy?.resource === "servers") return [];
       // If the consumer is blocked on a downstream component, that component's finding reports the impact.
-      const cause = design.nodes.find(({ id }) => id === (waitsFor ?? backlog.limitedBy));
+      const cause = findById(design.nodes, waitsFor ?? backlog.limitedBy);
       return [
         {
           title: isBacklogGrowing

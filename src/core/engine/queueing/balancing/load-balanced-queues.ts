@@ -1,5 +1,6 @@
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { Scalability } from "#src/core/engine/model/analysis-model.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { WaitStats } from "../erlang-a.ts";
 import { meanWaitMMc } from "../erlang-formulas.ts";
@@ -115,7 +116,7 @@ export function solvePowerOfTwoChoices(balanced: BalancedQueues): QueueSolution 
   return {
     rejectedFraction,
     ...moments,
-    ...(shortest.serviceStretch === undefined ? {} : { serviceStretch: shortest.serviceStretch }),
+    ...definedFields({ serviceStretch: shortest.serviceStretch }),
     exactness: approximation(
       "power of two choices",
       POD_SOURCE,

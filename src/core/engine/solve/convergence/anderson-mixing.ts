@@ -1,3 +1,5 @@
+import { ratioOrZero } from "#src/core/util/numbers.ts";
+
 /**
  * Number of previous iterations to extrapolate from. Each can cancel one slowly shrinking or oscillating part of the
  * error.
@@ -101,7 +103,7 @@ function dot(a: Float64Array, b: Float64Array): number {
 
 function cosine(a: Float64Array, b: Float64Array): number {
   const normProduct = Math.sqrt(dot(a, a) * dot(b, b));
-  return normProduct > 0 ? dot(a, b) / normProduct : 0;
+  return ratioOrZero(dot(a, b), normProduct);
 }
 
 function minus(a: Float64Array, b: Float64Array): Float64Array {

@@ -1,3 +1,5 @@
+import { maxOf } from "#src/core/util/collections.ts";
+
 /**
  * Initial slope estimates are clamped to this value or steeper, so that a step is no larger than the error that it
  * corrects.
@@ -29,7 +31,7 @@ export class BroydenSearch {
 
   /** Returns the next point to try, or null if the search has stalled. */
   next(point: readonly number[], residuals: readonly number[]): readonly number[] | null {
-    const iterate = { point, residuals, norm: Math.max(...residuals.map(Math.abs)) };
+    const iterate = { point, residuals, norm: maxOf(residuals, Math.abs) };
     const { last, best } = this;
     this.last = iterate;
     if (last !== null) this.updateJacobian(last, iterate);

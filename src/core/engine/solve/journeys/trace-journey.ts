@@ -2,6 +2,7 @@ import { ProgramFlow } from "#src/core/engine/flow/program-flow.ts";
 import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyTrace } from "#src/core/engine/model/solution.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 
 /** A fallback that fewer requests than this use isn't part of the journey. */
@@ -35,8 +36,7 @@ export function traceJourney(
 
 /** Follows every branch that carries traffic. It uses its own stack, so long call chains can't overflow. */
 function followBranches(model: AnalysisModel, flow: ProgramFlow, journey: number): JourneyTrace {
-  const traces = fixedTraces.get(model) ?? new Map<number, JourneyTrace>();
-  fixedTraces.set(model, traces);
+  const traces = getOrCreate(fixedTraces, model, () => new Map());
   const fixed = traces.get(journey);
   if (fixed !== undefined) return fixed;
   const positions = new Map<number, number>();

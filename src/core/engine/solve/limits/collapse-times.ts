@@ -3,7 +3,8 @@ import type { CallSite, Station } from "#src/core/engine/model/analysis-model.ts
 import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
-import { minOf } from "#src/core/util/collections.ts";
+import { getOrCreate, minOf } from "#src/core/util/collections.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveModel } from "../solve-model.ts";
@@ -12,7 +13,7 @@ import type { SaturationLoad } from "./saturation-loads.ts";
 import { type RetriedQueues, type RetriedTraffic, timeToCollapseMs } from "./time-to-collapse.ts";
 
 /** Settings that can end a retry storm and that the analytic model otherwise ignores. */
-export interface StormSafeguards {
+interface StormSafeguards {
   ofEdge(edge: number): { readonly cancelsOnTimeout: boolean; readonly retryBudget: number | null };
   ofNode(node: number): { readonly isLastComeFirst: boolean; readonly shedAfterMs: number | null };
 }
@@ -21,7 +22,7 @@ export interface StormSafeguards {
  * Returns the mean time in ms until retries collapse a node at a load. It's infinite if no retry storm can last, and
  * null if the model doesn't apply.
  */
-export type CollapseTimes = (node: number, load: number) => number | null;
+type CollapseTimes = (node: number, load: number) => number | null;
 
 /** Latencies without queueing are read at this fraction of the load that saturates the first node. */
 const IDLE_LOAD = 0.01;
@@ -45,8 +46,7 @@ export function collapseTimes(
     return (load) => timeAt(load / saturation.load);
   };
   return (node, load) => {
-    const timeAt = byNode.get(node) ?? prepareNode(node);
-    byNode.set(node, timeAt);
+    const timeAt = getOrCreate(byNode, node, () => prepareNode(node));
     return timeAt(load);
   };
 }
@@ -174,7 +174,7 @@ function retriedTraffic(
   return {
     fraction,
     timeoutMs: Math.max(0, timeoutMs - site.networkMs),
-    latency: { meanMs, variability: meanMs > 0 ? Math.sqrt(varianceMs2) / meanMs : 0 },
+    latency: { meanMs, variability: ratioOrZero(Math.sqrt(varianceMs2), meanMs) },
     retries: site.retries,
     backoffMs: site.jitter ? site.backoffMs / 2 : site.backoffMs,
     maxRetriesPerCall: safeguards.ofEdge(site.edge).retryBudget ?? Number.POSITIVE_INFINITY,

@@ -1,4 +1,4 @@
-import { minOf } from "#src/core/util/collections.ts";
+import { keyBy, minOf } from "#src/core/util/collections.ts";
 import type { SaturationLoad } from "./saturation-loads.ts";
 
 /** Above this utilization, queueing delay grows faster than load and slows callers down. */
@@ -49,7 +49,7 @@ export function saturationUpperBound(
  * among them, so the loads stay sorted.
  */
 export function sortByRootCause(saturationLoads: readonly SaturationLoad[]): readonly SaturationLoad[] {
-  const byNode = new Map(saturationLoads.map((entry) => [entry.node, entry]));
+  const byNode = keyBy(saturationLoads, (entry) => entry.node);
   const earliestLoad = new Map<number, number>();
   for (const entry of saturationLoads) {
     const rootCause = findRootCause(entry, byNode);

@@ -4,7 +4,7 @@ import { PoolNetwork, type SolvedPool } from "#src/core/engine/layered/pool-netw
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import { scaledStation } from "#src/core/engine/sizing/autoscaling.ts";
-import { minOf } from "#src/core/util/collections.ts";
+import { keyBy, minOf } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
@@ -28,7 +28,7 @@ import { buildPoolProblem, type PoolProblem } from "./pool-network-input.ts";
 import { type EvaluationFlows, type SharedWaits, solveSharedWaits } from "./shared-station-delays.ts";
 import { type PoolMember, stationsIn, type WorkerPool } from "./worker-pools.ts";
 
-export interface PoolCallbacks {
+interface PoolCallbacks {
   readonly stations: StationState[];
   /** Solves a resource on its own at a fixed arrival rate. `demands` overrides its workload. */
   solve(station: number, demands?: readonly Demand[]): StationState;
@@ -74,7 +74,7 @@ export class BlockingPoolSolver {
     this.callbacks = callbacks;
     // Skip pools that a fixed number of users visit. Their delays come from the closed-network solver.
     const openPools = pools.filter((pool) => !hasClosedUsers(prepared, pool));
-    this.pools = new Map(openPools.map((pool) => [pool.station, pool]));
+    this.pools = keyBy(openPools, (pool) => pool.station);
     for (const station of openPools.flatMap(stationsIn)) this.bounds.set(station, withoutWait);
   }
 

@@ -14,6 +14,7 @@ import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { fitWaitDistribution, type WaitMoments } from "#src/core/engine/queueing/wait-distribution.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { meanOf } from "../cpu-throttling.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { StationState } from "../station-types.ts";
 
@@ -89,7 +90,7 @@ export function openVariabilityFactor(
 /** Caps the queueing delay at a pool's callee at the delay that it would have without the pool. */
 export function capAtOpenWait({ solution }: StationState, wait: WaitMoments): WaitMoments {
   const maxMs = solution?.rejectedFraction === 0 ? (solution.meanWaitMs ?? null) : null;
-  if (maxMs === null || wait.waitProbability * wait.conditionalMeanMs <= maxMs) return wait;
+  if (maxMs === null || meanOf(wait) <= maxMs) return wait;
   return { ...wait, conditionalMeanMs: maxMs / wait.waitProbability };
 }
 
@@ -111,7 +112,7 @@ export function withPacedTail(
   const servers = totalServers(station);
   if (viaPool?.isFirst !== true || pool === undefined || queueGroups[0]?.servers !== servers) return wait;
   const completions = Math.max(1, totalServers(pool) / viaPool.fraction - servers);
-  const meanMs = wait.waitProbability * wait.conditionalMeanMs;
+  const meanMs = meanOf(wait);
   if (!(meanMs > 0)) return wait;
   const completionMs = serviceMs / servers;
   // The time between completions varies like the service time at one server, and is nearly exponential at many.
@@ -131,7 +132,7 @@ export function withBoundedWait(state: StationState, wait: WaitMoments, accuracy
   const { solution, serviceDistribution, arrivalsPerSecond, meanServiceMs, servers } = state;
   if (solution === null || serviceDistribution === null) return state;
   const waitDistribution = fitWaitDistribution(wait);
-  const meanWaitMs = wait.waitProbability * wait.conditionalMeanMs;
+  const meanWaitMs = meanOf(wait);
   const busy = (arrivalsPerSecond * meanServiceMs) / 1000 / servers;
   return {
     ...state,

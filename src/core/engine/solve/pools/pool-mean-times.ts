@@ -1,7 +1,7 @@
 import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { programSum } from "../program-sum.ts";
 import { unthrottledMs } from "../throttled-station.ts";
 import { bodiesOf, type PoolContext } from "./worker-pools.ts";
@@ -14,7 +14,7 @@ export function meanOverBodies(
   measure: (body: Program) => number,
 ): number {
   const rates = context.stations[pool]?.holds.map(({ step }) => traffic.arrivalsByStep.get(step) ?? 0) ?? [1];
-  return sum(bodiesOf(context, pool).map((body, index) => (rates[index] ?? 0) * measure(body))) / sum(rates) || 0;
+  return sumBy(bodiesOf(context, pool), (body, index) => (rates[index] ?? 0) * measure(body)) / sum(rates) || 0;
 }
 
 /**
@@ -25,7 +25,7 @@ export function meanTimeEstimator(
   model: AnalysisModel,
   waitMs: (station: number) => number,
 ): (program: Program) => number {
-  const join = (branches: readonly number[]): number => Math.cbrt(sum(branches.map((ms) => ms ** 3)));
+  const join = (branches: readonly number[]): number => Math.cbrt(sumBy(branches, (ms) => ms ** 3));
   const step = (program: Program): number => {
     if (!usesStation(program)) return program.op === "delay" ? program.time.meanMs : 0;
     const station = model.stations[program.station];

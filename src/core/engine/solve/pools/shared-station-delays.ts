@@ -4,7 +4,7 @@ import { addMetrics, type PopulationMetrics, zeroMetrics } from "#src/core/engin
 import type { LayeredStation } from "#src/core/engine/layered/layered-station.ts";
 import { SharedQueue } from "#src/core/engine/layered/shared-queue.ts";
 import { MIN_VARIABILITY_FACTOR } from "#src/core/engine/layered/variability-factors.ts";
-import { minOf, sum, unique } from "#src/core/util/collections.ts";
+import { minOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { arrivalScvOf, queueGroupsOf } from "../queue-groups.ts";
@@ -61,7 +61,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
   if (!solution.saturated && solution.waitProbability < MIN_SATURATED_FRACTION) return null;
   const allPerMs = open.arrivalsPerSecond / 1000;
   const callerFlows = flowsOf(prepared, shared, flows).filter(({ perMs }) => perMs > ROUNDING * allPerMs);
-  const openPerMs = Math.max(0, allPerMs - sum(callerFlows.map(({ perMs }) => perMs)));
+  const openPerMs = Math.max(0, allPerMs - sumBy(callerFlows, ({ perMs }) => perMs));
   const lines = queueGroupsOf(spec);
   const layeredStation: LayeredStation = {
     ...standalone,
@@ -113,7 +113,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
       scv: scvFor(caller, scv),
       visits: meanOverBodies(prepared, pool, flows.traffic, caller.visits),
       queueGroups: lines.map((queue, group) => ({ ...queue, busy: available[group]?.busy ?? [] })),
-      inelasticLoadRatio: sum(lines.map(({ fraction, count }, group) => fraction * count * (ratios[group] ?? 0))),
+      inelasticLoadRatio: sumBy(lines, ({ fraction, count }, group) => fraction * count * (ratios[group] ?? 0)),
     };
   };
   const state = stateForRates([...callerFlows.map(({ perMs }) => perMs), openPerMs]);
@@ -143,7 +143,7 @@ function isBounded(
   openPerMs: number,
   queueLimit: number | null,
 ) {
-  const total = sum(shared.callers.map(({ size }) => size));
+  const total = sumBy(shared.callers, ({ size }) => size);
   return queueGroups.every(({ fraction, servers }) => {
     const busy = (fraction * openPerMs * serviceMs) / servers;
     const maxLength = (total + DEVIATIONS * Math.sqrt(total * busy)) / (1 - busy);
@@ -204,8 +204,7 @@ function ratesByJourney(
 ): readonly (readonly [number, readonly number[]])[] {
   const journeyOf = (routine: number): number => model.routines[routine]?.journey ?? -1;
   const journeyFraction = (journey: number, rates: readonly (readonly [routine: number, rate: number])[]): number =>
-    sum(rates.map(([routine, rate]) => (journeyOf(routine) === journey ? rate : 0))) /
-    sum(rates.map(([, rate]) => rate));
+    sumBy(rates, ([routine, rate]) => (journeyOf(routine) === journey ? rate : 0)) / sumBy(rates, ([, rate]) => rate);
   const visitRates = routines.map((routine) => [routine, visits[routine] ?? 0] as const).filter(([, rate]) => rate > 0);
   const sent = callerFlows.map(({ caller }) =>
     (stations[caller.pool]?.holds ?? []).map(

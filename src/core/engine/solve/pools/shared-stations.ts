@@ -1,7 +1,7 @@
 import { isFork, someStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { excluding, minOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { excluding, minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { visitCounter } from "../program-sum.ts";
 import { type BlockingPath, createStaysBlockedCheck, findBlockingPaths } from "./blocking-paths.ts";
 import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
@@ -186,7 +186,7 @@ function workAt({ model, stations, unthrottled }: FlowContext, station: number):
   const { works = [], holds = [] } = stations[station] ?? {};
   const timeMs = meanTimeEstimator(model, () => 0);
   const steps = [...works, ...holds.map(({ step }) => step)];
-  return sum(steps.map((step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * timeMs(step)));
+  return sumBy(steps, (step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * timeMs(step));
 }
 
 function sizeOf({ model }: PoolContext, pool: number): number {

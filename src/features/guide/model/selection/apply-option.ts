@@ -7,6 +7,7 @@ import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
+import { rightOf } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
@@ -77,7 +78,7 @@ export const addOptionNodes: Command<{ readonly fragment: Fragment; readonly sou
   const { bounds, nodeBoxes } = sceneOf(design, kindDirectory.isContainer);
   const isEmpty = canvasItemCount(design) === 0;
   const offset = {
-    x: isEmpty ? 0 : bounds.x + bounds.width + gap,
+    x: isEmpty ? 0 : rightOf(bounds) + gap,
     y: (source === null ? undefined : nodeBoxes.get(source)?.y) ?? bounds.y,
   };
   const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(design, prefix, reserved);

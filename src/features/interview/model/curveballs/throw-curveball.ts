@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { InterviewEventData } from "../round/events.ts";
@@ -36,7 +37,7 @@ export function nextCurveballs(
   { seenCurveballs = [] }: Recording,
 ): readonly PreparedCurveball[] {
   const timesSeen = ({ curveball }: PreparedCurveball) => seenCurveballs.filter((seen) => seen === curveball.id).length;
-  const extras = curveballs.slice(mainEventCount).sort((a, b) => timesSeen(a) - timesSeen(b));
+  const extras = curveballs.slice(mainEventCount).sort(ascending(timesSeen));
   return [...curveballs.slice(0, mainEventCount), ...extras].filter(
     ({ curveball }) => !round.curveballs.has(curveball.id),
   );

@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, isSubset } from "#src/core/util/collections.ts";
 import type { Role } from "../questions/question.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
@@ -99,8 +99,7 @@ function currentRoleNodes(
   // After a failure, a similar new component is its replica or fallback.
   const isSettled = nodes.length > 0 && round.curveballs.size > 0;
   const isCurrent =
-    nodes.every((id) => design.nodes.has(id)) &&
-    (isSettled || candidatesForRole(design, role).every((id) => among.includes(id)));
+    nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(candidatesForRole(design, role), among));
   return isCurrent ? nodes : null;
 }
 

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import type { EventOf } from "../round/events.ts";
 
 /** The paths, roles, and call rates that a person confirmed. */
@@ -70,7 +71,7 @@ export function describeReading(design: Design, { paths, roles }: SketchReading)
         `Route of "${journeyName(design, journey)}": ${names(nodes)}${laterNodes.length === 0 ? "" : `; async: ${names(laterNodes)}`}`,
     ),
     ...roles.map(({ name, nodes, candidates, isUnclear }) => {
-      const others = candidates.filter((id) => !nodes.includes(id));
+      const others = excluding(candidates, nodes);
       return `Role "${name}": ${names(nodes) || "missing"}${isUnclear ? ` (unclear; could be ${names(others)})` : ""}`;
     }),
   ];

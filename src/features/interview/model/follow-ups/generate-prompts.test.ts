@@ -12,12 +12,7 @@ import { loadReferenceDesign, loadSpec } from "../questions/question-designs.ts"
 import { readRecording } from "../recording/read-recording.ts";
 import { printRecording } from "../recording/recording.ts";
 import type { InterviewEventData } from "../round/events.ts";
-import {
-  type FollowUpQuestion,
-  formatAnswerFeedback,
-  formatCorrectAnswer,
-  isCorrectAnswer,
-} from "../round/follow-up-question.ts";
+import { type FollowUpQuestion, formatCorrectAnswer, isCorrectAnswer } from "../round/follow-up-question.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { generatePrompts, probes } from "./generate-prompts.ts";
 import { nextQuestions } from "./next-question.ts";
@@ -111,7 +106,6 @@ test("an estimate is correct within its tolerance, and a multi-select answer nee
     false,
     false,
   ]);
-  expect(formatAnswerFeedback(estimate, 190)).toBe("You answered 190: 1.9× too high.");
   const choice = { type: "choice", options: ["a", "b", "c"], right: [0, 2] } as const;
   const given = [[0], [2], [1], [0, 2], [0, 1, 2], []];
   expect(given.map((value) => isCorrectAnswer({ answer: choice }, value))).toEqual([

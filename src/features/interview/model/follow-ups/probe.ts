@@ -1,6 +1,6 @@
 import { nodeNames } from "#src/core/design/names.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { excluding, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
@@ -8,7 +8,7 @@ import type { Dimension, Level } from "../questions/question.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "../round/follow-up-question.ts";
 
 /** A generated follow-up question. `of` names what it's about, to distinguish questions from the same generator. */
-export type ProbeResult = Pick<FollowUpQuestion, "text" | "weight" | "answer" | "worked"> &
+type ProbeResult = Pick<FollowUpQuestion, "text" | "weight" | "answer" | "worked"> &
   Partial<Pick<FollowUpQuestion, "about" | "shows">> & {
     readonly of?: string;
   };
@@ -67,23 +67,13 @@ export function buildNodeChoice(
   { design }: AnalyzedDesign,
   ranked: readonly string[],
   right: readonly string[],
-  { many = false, none }: { readonly many?: boolean; readonly none?: string } = {},
 ): ExpectedAnswer | null {
   const names = (ids: readonly string[]) => unique(nodeNames(design, ids));
   const correctNames = names(right);
-  const wrong = names(ranked).filter((name) => !correctNames.includes(name));
+  const wrong = excluding(names(ranked), correctNames);
   const selected = [...correctNames.slice(0, maxOptions - Math.min(wrong.length, 2)), ...wrong].slice(0, maxOptions);
-  const options = [
-    ...names([...design.nodes.keys()]).filter((name) => selected.includes(name)),
-    ...(none ? [none] : []),
-  ];
+  const options = names([...design.nodes.keys()]).filter((name) => selected.includes(name));
   const indexes = correctNames.map((name) => options.indexOf(name)).filter((index) => index >= 0);
-  if (options.length < 2 || (indexes.length === 0 && none === undefined)) return null;
-  if (!many && indexes.length === options.length) return null;
-  return {
-    type: "choice",
-    options,
-    right: indexes.length === 0 ? [options.length - 1] : indexes,
-    ...(many && { many }),
-  };
+  if (options.length < 2 || indexes.length === 0 || indexes.length === options.length) return null;
+  return { type: "choice", options, right: indexes };
 }

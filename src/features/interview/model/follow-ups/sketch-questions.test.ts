@@ -4,7 +4,7 @@ import { withSettings } from "#tests/support/interview/interview.ts";
 import { confirmationsOf } from "../evaluation/confirmations.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
-import { type FollowUpQuestion, isPrepared, probeIdOf } from "../round/follow-up-question.ts";
+import { type FollowUpQuestion, preparedProbeId, probeIdOf } from "../round/follow-up-question.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { generatePrompts, type InterviewPrompts } from "./generate-prompts.ts";
 import { sizesToEstimate } from "./instance-counts.ts";
@@ -27,7 +27,7 @@ function promptsFor(recording: Recording, design = lastDesign(recording)): Inter
 
 const prompts = promptsFor(confirmed);
 const followUps = prompts.questions.map(({ followUp }) => followUp);
-const preparedIds = followUps.filter(isPrepared).map(({ id }) => id);
+const preparedIds = followUps.filter((question) => probeIdOf(question) === preparedProbeId).map(({ id }) => id);
 
 function followUpById(id: string): FollowUpQuestion {
   const found = followUps.find((followUp) => followUp.id === id);

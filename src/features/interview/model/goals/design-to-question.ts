@@ -5,7 +5,7 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { descending, groupBy, indexById, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, groupBy, indexById, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -126,7 +126,10 @@ function findDataFlows(analyzed: AnalyzedDesign, names: (ids: readonly string[])
     // A cache is the source of the data if its writers, or else its reader, use no database.
     const isCopy = store.kind === "cache" && producedBy.some((id) => writers.includes(id));
     const excluded = isCopy ? [...producedBy, ...readers] : producedBy;
-    const neededBy = journeysAt(analyzed, "read", (id) => id === store.id).filter((id) => !excluded.includes(id));
+    const neededBy = excluding(
+      journeysAt(analyzed, "read", (id) => id === store.id),
+      excluded,
+    );
     if (producedBy.length === 0 || neededBy.length === 0) return [];
     return [{ ...toFlow(producedBy, neededBy), ...(!durable.has(store.id) && { isTransient: true }) }];
   });

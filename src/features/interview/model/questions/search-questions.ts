@@ -1,4 +1,4 @@
-import { ascending, findById } from "#src/core/util/collections.ts";
+import { ascending, findById, minOf } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 import { lessonGroup, templates } from "#src/io/templates/templates.ts";
 import { type QuestionEntry, questionEntries } from "./question-catalog.ts";
@@ -52,7 +52,7 @@ function findMatches(terms: readonly string[]): readonly QuestionMatch[] {
 function rankEntry(entry: QuestionEntry, terms: readonly string[]): number {
   const names = [entry.title, entry.id, ...entry.aliases];
   const context = [...names, questionGroup(entry), templateOf(entry)?.title ?? ""].join(" ");
-  return Math.min(...names.map((name) => rankName(name, terms)), hasAllTerms(context, terms) ? 3 : noMatch);
+  return minOf(names, (name) => rankName(name, terms), hasAllTerms(context, terms) ? 3 : noMatch);
 }
 
 /** Compares without spaces first, so that "tiny url" finds "TinyURL" and "pubsub" finds "pub/sub". */

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { ascending, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
@@ -137,7 +137,10 @@ function noteBlocks(recording: Recording, designAt: (atMs: number) => Design): B
   return list(
     listNotes(recording).map(({ author, atMs, at, text: content, isPrivate }) => {
       const design = designAt(atMs);
-      const names = at.filter((id) => design.nodes.has(id)).map((id) => nodeName(design, id));
+      const names = nodeNames(
+        design,
+        at.filter((id) => design.nodes.has(id)),
+      );
       const about = joinNonEmpty([`Minute ${minuteOf(atMs)}`, author, ...names, isPrivate && "private"], ", ");
       return [strong(`${about}:`), ` ${content}`];
     }),

@@ -1,5 +1,6 @@
 import type { Parsed } from "#src/core/design/schema-builders.ts";
-import { describeEstimateError, errorFactor, estimateUnitFormats } from "./estimates.ts";
+import { isSubset } from "#src/core/util/collections.ts";
+import { errorFactor, estimateUnitFormats } from "./estimates.ts";
 import type { followUpSchema } from "./event-schema.ts";
 
 /** A generated question about a design, with the answer that was correct when it was generated. */
@@ -9,9 +10,6 @@ export type ExpectedAnswer = FollowUpQuestion["answer"];
 export const probeIdOf = ({ id }: FollowUpQuestion): string | undefined => id.split(" ")[0];
 
 export const preparedProbeId = "follow-up";
-
-/** Returns true if the question's author wrote this follow-up, so it doesn't depend on the design. */
-export const isPrepared = (question: FollowUpQuestion): boolean => probeIdOf(question) === preparedProbeId;
 
 /** Selected option indexes, a number, or free text. Null means "I don't know." */
 export type CandidateAnswer = readonly number[] | number | string | null;
@@ -23,7 +21,7 @@ export function isCorrectAnswer({ answer }: Pick<FollowUpQuestion, "answer">, gi
   if (given === null || typeof given !== "object") return false;
   const chosen = new Set(given);
   const requiredCount = answer.many === true ? answer.right.length : 1;
-  return chosen.size === requiredCount && given.every((index) => answer.right.includes(index));
+  return chosen.size === requiredCount && isSubset(given, answer.right);
 }
 
 const formatOptions = (options: readonly string[], indexes: readonly number[]): string =>
@@ -34,20 +32,6 @@ export function formatCorrectAnswer({ answer }: Pick<FollowUpQuestion, "answer">
   if (answer.type === "words") return null;
   if (answer.type === "number") return estimateUnitFormats[answer.unit].format(answer.value);
   return formatOptions(answer.options, answer.many === true ? answer.right : answer.right.slice(0, 1));
-}
-
-/** Returns feedback that compares the candidate's answer with the correct one. */
-export function formatAnswerFeedback({ answer }: Pick<FollowUpQuestion, "answer">, given: CandidateAnswer): string {
-  if (given === null) return "You didn't answer.";
-  if (typeof given === "string") return `Your answer: ${given}`;
-  if (typeof given === "number") {
-    if (answer.type !== "number") return `Your answer: ${given}.`;
-    const isNearMiss = isCorrectAnswer({ answer }, given) === false && errorFactor(given, answer.value) <= 2;
-    const distance = describeEstimateError(given, answer.value);
-    return `You answered ${estimateUnitFormats[answer.unit].format(given)}: ${isNearMiss ? distance.replace(", close enough", "") : distance}.`;
-  }
-  const chosen = formatOptions(answer.type === "choice" ? answer.options : [], given);
-  return `Your answer: ${chosen}.${isCorrectAnswer({ answer }, given) === true ? " Correct." : ""}`;
 }
 
 export function formatCandidateAnswer({ answer }: FollowUpQuestion, given: CandidateAnswer): string {

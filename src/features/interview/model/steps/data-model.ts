@@ -3,7 +3,7 @@ import type { Design, Endpoint, Entity, Journey } from "#src/core/design/documen
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { parseEntity } from "#src/core/design/text/parse-entity.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { excluding, findById } from "#src/core/util/collections.ts";
 import type { Question } from "../questions/question.ts";
 import type { Check } from "../round/assessment.ts";
 import { quoteNames } from "./features.ts";
@@ -66,7 +66,7 @@ export function checkEndpoints(design: Design, spec: Design, question: Question)
   const journeys = [...spec.journeys.values()];
   if (count === 0 || journeys.length === 0) return null;
   const covered = listEndpoints(design).map((endpoint) => journeyOf(endpoint, journeys, question));
-  const missing = journeys.filter((journey) => !covered.includes(journey));
+  const missing = excluding(journeys, covered);
   const advice = "Decide how a client starts each journey: with a request, an open connection, or an event.";
   if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice };
   return count + missing.length === journeys.length

@@ -94,9 +94,7 @@ function countTerms(terms: string, words: readonly string[]): number {
 
 /** Returns the stems of a text's meaningful words. */
 export const stemsOf = (text: string): readonly string[] =>
-  tokenize(text.replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, " "))
-    .filter((word) => !stopWords.includes(word))
-    .map(stemWord);
+  excluding(tokenize(text.replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, " ")), stopWords).map(stemWord);
 
 /** Returns a text's stems, synonym groups, and counted nouns, by which "how many seats" finds "500 seats". */
 function keysOf(text: string): readonly string[] {

@@ -1,4 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
+import { isSubset } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import type { Question } from "../questions/question.ts";
 import type { EstimateUnit } from "../round/estimates.ts";
 import { clearBest } from "./match-journey.ts";
@@ -30,7 +32,7 @@ function matchLabel(label: string, wanted: readonly Wanted[]): Wanted | undefine
   const stems = stemsOf(label);
   return clearBest(wanted, ({ asks, unit }) => {
     const known = stemsOf(`${asks} ${unit === "per second" ? "peak qps rps tps rate sec second" : "total"}`);
-    return stems.every((stem) => known.includes(stem)) ? stems.length : 0;
+    return isSubset(stems, known) ? stems.length : 0;
   });
 }
 
@@ -54,5 +56,5 @@ export function readValue(text: string, unit: EstimateUnit): number | null {
       .trim(),
     unit,
   );
-  return parsed.ok ? parsed.value : null;
+  return valueOrNull(parsed);
 }

@@ -1,8 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { bottomOf } from "#src/core/appearance/sequence/place-row.ts";
+
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import { overlaps } from "#src/core/design/geometry/box.ts";
+import { bottomOf, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { withPlacements } from "#src/core/design/placements.ts";
 import { placeholderPattern } from "#src/core/design/text/placeholder.ts";

@@ -1,6 +1,7 @@
 import { useEffect } from "react";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -29,7 +30,7 @@ export function useFailureMarks(): void {
   useEffect(() => {
     if (!thrown?.effects.length) return;
     const marks = [...(result?.supposed ?? thrown.effects).flatMap(markCause), ...(result?.marks ?? [])];
-    const nodes = new Map(marks.map((mark) => [mark.node, mark]));
+    const nodes = keyBy(marks, (mark) => mark.node);
     uiStore(session).set(blastRadiusSlice, { title: "", nodes, cutEdges: new Set<string>() });
     return () => uiStore(session).set(blastRadiusSlice, null);
   }, [session, thrown, result]);

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
 import { Bubble, Choices } from "../conversation/bubbles.tsx";
@@ -17,7 +18,7 @@ export function RoleQuestions(): ReactElement | undefined {
   const design = useDesign();
   const { evaluation } = useEvaluation();
   const open = openQuestionOf(evaluation);
-  const role = evaluation?.roles.find(({ id }) => id === open?.role);
+  const role = findById(evaluation?.roles, open?.role);
   if (role !== undefined) {
     const among = [...design.nodes.keys()];
     // The diagram's order doesn't suggest an answer.

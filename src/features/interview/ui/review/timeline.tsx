@@ -8,6 +8,7 @@ import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { formatPeakMultiple } from "#src/features/interview/model/evaluation/evaluate-design.ts";
@@ -61,8 +62,7 @@ function useTimelineKeys(review: Review, slider: RefObject<HTMLElement | null>):
       event.stopPropagation();
       action.run();
     }
-    window.addEventListener("keydown", onKeyDown, true);
-    return () => window.removeEventListener("keydown", onKeyDown, true);
+    return listen(window, "keydown", onKeyDown, true);
   }, [actions, slider]);
 }
 

@@ -9,7 +9,7 @@ import {
   hasPurposeInName,
   statesOtherPurpose,
 } from "#src/core/inference/names/role-hints.ts";
-import { idsOf, unique } from "#src/core/util/collections.ts";
+import { excluding, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { Role, SharedRoleId } from "../../questions/question.ts";
 import { categoryOf, isIn, nodesOf } from "../node-queries.ts";
@@ -34,7 +34,7 @@ export function namedForRole(design: Design, role: Role): readonly DesignNode[] 
   );
 }
 
-export interface RoleContext {
+interface RoleContext {
   readonly design: Design;
   /** The question's title. A component that's named for the whole system can fill any role. */
   readonly title: string;
@@ -76,7 +76,7 @@ function rankCandidates(
   const candidates = candidatesForRole(design, role).filter((id) => !unneededIds.has(id));
   const rank = (nodes: readonly DesignNode[], isUnclear: boolean) => {
     const likeliest = idsOf(nodes);
-    return { likeliest, others: candidates.filter((id) => !likeliest.includes(id)), isUnclear };
+    return { likeliest, others: excluding(candidates, likeliest), isUnclear };
   };
   const rolePaths = paths.filter(({ journey }) => role.journeys?.includes(journey) ?? true);
   const usedIds = new Set(rolePaths.flatMap(({ nodes, laterNodes }) => [...nodes, ...laterNodes]));
@@ -151,9 +151,7 @@ const thirdPartyRoles: readonly SharedRoleId[] = [
  * its name alone, a "partner exchange" is a message broker and a "card processor" is a worker.
  */
 export function withThirdParties(design: Design, roles: readonly Role[]): Design {
-  const thirdParties = roles.filter(
-    ({ types }) => types.length > 0 && types.every((type) => thirdPartyRoles.includes(type)),
-  );
+  const thirdParties = roles.filter(({ types }) => types.length > 0 && isSubset(types, thirdPartyRoles));
   return mapNodes(design, (node) => {
     if (!isGuessed(node, "kind") || callsFrom(design, node.id).length > 0) return node;
     if (["external", "source"].includes(categoryOf(node) ?? "")) return node;

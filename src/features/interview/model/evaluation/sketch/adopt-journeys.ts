@@ -5,7 +5,7 @@ import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
+import { callsFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
 import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { compareNames, isNamedLike } from "#src/core/inference/names/role-hints.ts";
@@ -95,7 +95,7 @@ function openToGuesses(edge: DesignEdge, journeys: Design["journeys"]): DesignEd
 
 /** Maps the question's clients to the design's: by journey or ID, by name, by a shared word, and then in order. */
 function matchClients(design: Design, spec: Design): Map<string, string> {
-  const required = unique([...spec.journeys.values()].map(({ source }) => source));
+  const required = unique(journeySources(spec));
   const roots = [...design.nodes.values()].filter(
     (node) =>
       categoryOf(node) === "source" ||

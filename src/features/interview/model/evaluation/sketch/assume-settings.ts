@@ -4,7 +4,7 @@ import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/c
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { mapValues } from "#src/core/util/collections.ts";
+import { filterKeys, mapValues } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf, isIn } from "../node-queries.ts";
 import { fillsAny, hasReplica, isDistributedDatabase, isPartitioned } from "../roles/shared-roles.ts";
@@ -57,7 +57,10 @@ export const hasSetting = ({ kind }: DesignNode, key: string): boolean =>
 /** Sets each value that the component's type accepts and that the candidate didn't set. */
 export function withAssumed(node: DesignNode, values: Settings): DesignNode {
   const typed = userSettings(node);
-  return withValues(node, Object.fromEntries(Object.entries(values).filter(([key]) => !Object.hasOwn(typed, key))));
+  return withValues(
+    node,
+    filterKeys(values, (key) => !Object.hasOwn(typed, key)),
+  );
 }
 
 /** Sets each value that the component's type accepts and that no fact states. */

@@ -1,5 +1,5 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
+import { isExplicitlyDisplayOnly, isGuessed } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { isIn } from "../node-queries.ts";
@@ -35,7 +35,7 @@ export function usedBy(
   isProducer = false,
 ): ReadonlySet<string> {
   const isOpen = (edge: DesignEdge): boolean =>
-    (edge.drawnOnly === true && !isGuessed(edge, "drawnOnly")) ||
+    isExplicitlyDisplayOnly(edge) ||
     (isIn(design, edge.source, "server") &&
       edge.drawnOnly !== true &&
       (isProducer ? holdsData(design, edge.target) : !isIn(design, edge.target, "broker")) &&

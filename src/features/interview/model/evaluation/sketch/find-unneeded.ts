@@ -2,7 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { hasPurpose, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
-import { idsOf, unique } from "#src/core/util/collections.ts";
+import { excluding, idsOf, unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
 import type { Question, SharedRoleId } from "../../questions/question.ts";
 import { categoryOf, sourcesOf } from "../node-queries.ts";
@@ -134,5 +134,5 @@ export function expectedRolesOf(question: Question): readonly SharedRoleId[] {
     "admission-control",
     "circuit-breaker",
   ];
-  return ids.filter((id) => !broad.includes(id)).filter(isSharedRole);
+  return excluding(ids, broad).filter(isSharedRole);
 }
