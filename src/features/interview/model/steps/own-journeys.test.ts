@@ -72,3 +72,9 @@ test("a feature takes the rate that the prompt gives for it, unless the notes es
   expect(rates(liftNotes)).toEqual([4000, 200, 10_000]);
   expect(rates(`${liftNotes}\nEstimates\nBuys: 50/s`)).toEqual([4000, 50, 10_000]);
 });
+
+test("a component without a type becomes a client if it sends a feature's requests", () => {
+  const design = drawOn(withText(blank, liftNotes), lifts.replace(" 4000/s", ""));
+  expect(design.nodes.get("lift-gates")?.kind).toBe("undecided");
+  expect(withFeatureJourneys(design, round, []).nodes.get("lift-gates")?.kind).toBe("client");
+});

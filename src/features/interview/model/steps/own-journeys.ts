@@ -1,9 +1,10 @@
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design, DesignNode, Journey } from "#src/core/design/document.ts";
+import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { callsFrom } from "#src/core/design/queries.ts";
+import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
 import { checksum } from "#src/core/util/checksum.ts";
@@ -27,10 +28,13 @@ const generalIds = ["read", "write"];
 
 export const isGeneral = ({ id }: Journey): boolean => generalIds.includes(id);
 
-export const clientsOf = ({ nodes }: Design): DesignNode[] =>
-  [...nodes.values()].filter(({ kind }) => kind === "client");
+/** A name such as "Lift gates" gives no type, so a component without a type or a caller can be a client too. */
+export const clientsOf = (design: Design): DesignNode[] =>
+  [...design.nodes.values()].filter(
+    ({ id, kind }) => kind === "client" || (kind === "undecided" && edgesTo(design, id).length === 0),
+  );
 
-const clientOf = (design: Design) => clientsOf(design)[0] ?? defaultClient;
+const clientOf = ({ nodes }: Design) => [...nodes.values()].find(({ kind }) => kind === "client") ?? defaultClient;
 
 const countSharedStems = (text: string, other: string): number =>
   stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
@@ -105,9 +109,12 @@ export function unansweredJourneys(
 }
 
 function withJourneys(design: Design, journeys: readonly Journey[]): Design {
+  const senders = clientsOf(design)
+    .filter(({ id, kind }) => kind !== "client" && journeys.some(({ source }) => source === id))
+    .map((node) => ({ ...confirmGuesses(node, ["kind"]), kind: "client" }));
   return inferTraffic({
     ...design,
-    nodes: indexById([...design.nodes.values(), clientOf(design)]),
+    nodes: indexById([...design.nodes.values(), clientOf(design), ...senders]),
     journeys: indexById([...design.journeys.values(), ...journeys]),
   });
 }
