@@ -43,8 +43,9 @@ function withGuesses(
   { deployment, behavior, replication, hasReplica }: ReturnType<typeof connectionGuesses>,
 ): DesignNode {
   let settings = userSettings(record);
+  const nameRule = record.guessed?.["kind"] === "former-name" && kind === record.kind ? "former-name" : "name";
   const guessed: Record<string, NodeRule> = isGuessed(record, "kind")
-    ? { kind: isTypedByPosition ? "position" : "name" }
+    ? { kind: isTypedByPosition ? "position" : nameRule }
     : {};
   const fill = (values: Settings, rule: NodeRule): boolean => {
     // Skip settings that have a range, because a guessed value could fall outside it.

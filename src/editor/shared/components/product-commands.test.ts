@@ -30,7 +30,7 @@ function typeName(design: Design, name: string): Design {
   const oldName = design.nodes.get("a")?.name ?? "";
   return [...name].reduce(
     (current, _, index) =>
-      designOf(renameKeepingProduct(current, { id: "a", name: name.slice(0, index + 1), oldName })),
+      inferTraffic(designOf(renameKeepingProduct(current, { id: "a", name: name.slice(0, index + 1), oldName }))),
     design,
   );
 }
@@ -50,6 +50,15 @@ test("a guessed type follows the product unless the new name has a type", () => 
     "service",
     undefined,
   ]);
+});
+
+test.each([
+  ["Books", "relational-database"],
+  ["Cachets", "relational-database"],
+  ["Books API", "service"],
+])("renaming a guessed database to %j makes it a %s", (name, kind) => {
+  const design = designWith({ kind: "relational-database", name: "Ledger DB", guessed: { kind: "name" } });
+  expect(inferTraffic(typeName(design, name)).nodes.get("a")?.kind).toBe(kind);
 });
 
 test("a rename ignores a product in a half-typed name", () => {
