@@ -1,7 +1,16 @@
-// IDs of the inference rules that `guessed` can reference. Designs store these IDs, and docs/inference.md describes
-// each rule.
+// IDs of the inference rules that `guessed` can reference. Designs store these IDs, and `core/assumptions` has the
+// reason that the user sees for each.
 
-export type NodeRule = "name" | "position" | "product" | "tokens" | "worker" | "origin" | "replica" | "failover";
+export type NodeRule =
+  | "name"
+  | "former-name"
+  | "position"
+  | "product"
+  | "tokens"
+  | "worker"
+  | "origin"
+  | "replica"
+  | "failover";
 
 export type EdgeRule =
   | "label"
