@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { useStore } from "zustand";
+import { capitalize } from "#src/core/util/format.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { formatClockTime } from "#src/features/interview/model/on-call/on-call-types.ts";
@@ -9,7 +10,7 @@ import { useLog } from "../interview-context.ts";
 import { FinishButton } from "./finish-interview.tsx";
 import styles from "./phase-row.module.css";
 
-/** The phases, the time that's left, and Finish. The timer never ends a phase. */
+/** The level, the phases, the time that's left, and Finish. The timer never ends a phase. */
 export function PhaseRow({ canChangePhase }: { readonly canChangePhase: boolean }): ReactElement {
   const log = useLog();
   const session = useSessionCommands();
@@ -17,32 +18,35 @@ export function PhaseRow({ canChangePhase }: { readonly canChangePhase: boolean 
   const leftMs = recording.minutes * minuteMs - nowMs;
   const time = round.isPaused ? "Paused" : `${leftMs < 0 ? "+" : ""}${formatClockTime(Math.abs(leftMs))}`;
   return (
-    <div className={styles["row"]}>
-      <ol aria-label="Phases">
-        {mainPhases.map((phase) => (
-          <li key={phase}>
-            <button
-              type="button"
-              aria-current={phase === round.phase ? "step" : undefined}
-              disabled={!canChangePhase}
-              title={`About ${plannedMinutes(phase, recording.minutes)} minutes`}
-              onClick={() => changePhase(session, log, phase)}
-            >
-              {phaseTitles[phase]}
-            </button>
-          </li>
-        ))}
-      </ol>
-      <button
-        type="button"
-        className={styles["timer"]}
-        disabled={!canChangePhase}
-        title={round.isPaused ? "Resume timer" : "Pause timer"}
-        onClick={() => log.add({ type: round.isPaused ? "resume" : "pause" })}
-      >
-        {time}
-      </button>
-      <FinishButton />
-    </div>
+    <>
+      <span className={styles["level"]}>{capitalize(recording.level)}</span>
+      <div className={styles["row"]}>
+        <ol aria-label="Phases">
+          {mainPhases.map((phase) => (
+            <li key={phase}>
+              <button
+                type="button"
+                aria-current={phase === round.phase ? "step" : undefined}
+                disabled={!canChangePhase}
+                title={`About ${plannedMinutes(phase, recording.minutes)} minutes`}
+                onClick={() => changePhase(session, log, phase)}
+              >
+                {phaseTitles[phase]}
+              </button>
+            </li>
+          ))}
+        </ol>
+        <button
+          type="button"
+          className={styles["timer"]}
+          disabled={!canChangePhase}
+          title={round.isPaused ? "Resume timer" : "Pause timer"}
+          onClick={() => log.add({ type: round.isPaused ? "resume" : "pause" })}
+        >
+          {time}
+        </button>
+        <FinishButton />
+      </div>
+    </>
   );
 }
