@@ -43,17 +43,21 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   await pressButton(page, "Interview someone");
   await pressButton(page, "Start as interviewer");
   await expect(currentPhase(page)).toContainText("Scope");
+  await expect(page.getByRole("banner").getByText("Mid", { exact: true })).toBeVisible();
 
   const opened = context.waitForEvent("page");
   await pressButton(page, /^Open the candidate/);
   const candidate = await opened;
   await page.keyboard.press("Escape");
   await listFeatures(candidate, "Drivers can find a spot", "Check in a car");
-  await candidate.getByLabel("Peak requests per second").fill("90k");
+  await candidate.getByLabel("Peak requests per second").fill("9k");
   await expectAccessible(candidate, "a question about a journey");
   await pressButton(candidate, "Reads");
   await expect(region(page, "Conversation")).toContainText("Check in a car: does that read or write data?");
   await pressButton(page, "Writes");
+  await candidate.getByLabel("Change an answer").selectOption({ label: "Find a spot" });
+  await candidate.getByLabel("Peak requests per second").fill("90k");
+  await pressButton(candidate, "Reads");
   await quickAdd(candidate, "Users -> lb -> api -> postgres");
   await expect.poll(() => utilization(page, "PostgreSQL")).toBeGreaterThan(100);
   await finishInterview(page);

@@ -2,7 +2,7 @@ import { type ReactElement, useState } from "react";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, recordName } from "#src/core/design/names.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -29,13 +29,37 @@ export function JourneyQuestions(): ReactElement | null {
 function NextQuestion(): ReactElement | null {
   const { recording, round } = useInterview();
   const design = useDesign();
-  const [journey] = unansweredJourneys(design, round, recording.events, recording.question.asks);
+  const [reopenedId, setReopenedId] = useState("");
+  const journey =
+    design.journeys.get(reopenedId) ?? unansweredJourneys(design, round, recording.events, recording.question.asks)[0];
+  const answered = [...design.journeys.values()].map((one) => ({ value: one.id, label: recordName(one) }));
+  if (!journey)
+    return round.phase === "deepen" || answered.length === 0 ? null : (
+      <SelectField
+        label="Change an answer"
+        value=""
+        options={[{ value: "", label: "Choose a journey" }, ...answered]}
+        onChange={setReopenedId}
+      />
+    );
   // Until the candidate draws, they can still list features.
-  if (!journey || (isGeneral(journey) && design.edges.size === 0)) return null;
-  return <JourneyQuestion key={`${journey.id} ${journey.source} ${journey.ratePerSecond}`} journey={journey} />;
+  if (isGeneral(journey) && design.edges.size === 0) return null;
+  return (
+    <JourneyQuestion
+      key={`${journey.id} ${journey.source} ${journey.ratePerSecond}`}
+      journey={journey}
+      onAnswer={() => setReopenedId("")}
+    />
+  );
 }
 
-function JourneyQuestion({ journey }: { readonly journey: Journey }): ReactElement {
+function JourneyQuestion({
+  journey,
+  onAnswer,
+}: {
+  readonly journey: Journey;
+  readonly onAnswer: () => void;
+}): ReactElement {
   const { log, round } = useInterview();
   const session = useSessionCommands();
   const design = useDesign();
@@ -43,7 +67,11 @@ function JourneyQuestion({ journey }: { readonly journey: Journey }): ReactEleme
   const [source, setSource] = useState(journey.source);
   const [rateText, setRateText] = useState(String(Number((journey.ratePerSecond ?? 0).toPrecision(4))));
   const ratePerSecond = readValue(rateText, "per second");
-  const say = (text: string): void => log.add({ type: "message", text: `${quoteNames([journey])} ${text}.` });
+
+  function say(text: string): void {
+    log.add({ type: "message", text: `${quoteNames([journey])} ${text}.` });
+    onAnswer();
+  }
 
   function answer(operation = journey.operation ?? "read"): void {
     if (!ratePerSecond) return;
