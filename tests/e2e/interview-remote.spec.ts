@@ -133,8 +133,11 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await Promise.all([sendMessage(candidate, "I added Bravo"), sendMessage(interviewer, "What calls Charlie?")]);
   await expect(candidate.getByText(/Your changes are saved here/)).toBeVisible(longTimeout);
   await expect(outlineItem(interviewer, "Bravo")).toHaveCount(0);
+  const canCloseTab = () => interviewer.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  expect(await canCloseTab()).toBe(false);
   await candidate.context().setOffline(false);
   await expectOnBothCanvases("Bravo", "Charlie");
+  await expect.poll(canCloseTab).toBe(true);
   await expect(conversation).toContainText("What calls Charlie?");
   await expect(region(interviewer, "Conversation")).toContainText("I added Bravo");
   const diagram = JSON.parse(await exportDesign(candidate));

@@ -37,7 +37,11 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
       hidesWhenAlone: true,
       canHidePointer: !isCandidate,
     });
+    // Unsent edits survive a reload, but not a closed tab.
+    const warn = (event: Event) => parseUnsettled(pendingEdits.read()).proposals.length > 0 && event.preventDefault();
+    window.addEventListener("beforeunload", warn);
     return () => {
+      window.removeEventListener("beforeunload", warn);
       uiStore(session).set(collaborationSlice, null);
       close();
       if (room === null) transport.leave();
