@@ -157,6 +157,12 @@ test("a what-if view shows its answer whenever its tab is open", { tag: "@prove"
   await expect(cart).toContainText("Down");
   await page.reload();
   await expect(cart).toContainText("Down");
+  await page.keyboard.press("Alt+z");
+  await page.getByRole("button", { name: "2: Callers of Cart" }).click();
+  await expect(page.getByRole("region", { name: "Slide" })).toContainText("Cart is down");
+  await expect(cart).toContainText("Down");
+  await page.getByRole("button", { name: "Previous slide" }).click();
+  await expect(cart).not.toContainText("Down");
 });
 
 test("similar components collapse into one card as one undo step", async ({ page }) => {

@@ -41,7 +41,7 @@ export const openQuestionSlice = defineSlice<OpenQuestion | null>((session) => {
   });
   ui.subscribe(answerRevisionSlice, () => ui.set(blastRadiusSlice, null));
   ui.subscribe(playbackSlice, ({ run }) => run !== null && ui.set(blastRadiusSlice, null));
-  ui.subscribe(presentationSlice, (presentation) => presentation !== null && closeQuestion(session));
+  ui.subscribe(presentationSlice, (slide) => slide && ui.get(openQuestionSlice) && closeQuestion(session));
   return null;
 });
 

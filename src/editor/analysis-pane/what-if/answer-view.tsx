@@ -1,20 +1,17 @@
 import { ChevronRight, Wrench } from "lucide-react";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
-import { keyBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
-import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";
 import { focusQuestion, showQuestion } from "#src/editor/ui-store/open-question.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
-import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -23,7 +20,6 @@ import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { PlanStatus } from "../scaling/plan-status.tsx";
 import { ImpactChart } from "./impact-chart.tsx";
-import { useAnswer } from "./use-answer.ts";
 import styles from "./what-if.module.css";
 
 export function AnswerView({ question }: { readonly question: WhatIfQuestion }): ReactNode {
@@ -92,23 +88,6 @@ function FixedPair({ before, after }: Readonly<Record<"before" | "after", WhatIf
       <PaneLink onClick={() => showQuestion(session, { type: "failure", effects })}>Show the fixed pair</PaneLink>
     </PaneNote>
   );
-}
-
-/** Shows the answer on the canvas, except during a simulation. */
-export function useMarks(answer: WhatIfAnswer | null): void {
-  const session = useSessionCommands();
-  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
-  useEffect(() => {
-    if (answer === null || isSimulating || answer.marks.length === 0)
-      return uiStore(session).set(blastRadiusSlice, null);
-    const { question, marks } = answer;
-    const effects = "effects" in question ? question.effects : [];
-    uiStore(session).set(blastRadiusSlice, {
-      title: questionTitle(session.getDesign(), question),
-      nodes: keyBy(marks, (mark) => mark.node),
-      cutEdges: new Set(effects.flatMap(({ type, target = "" }) => (type === "partition" ? target : []))),
-    });
-  }, [session, answer, isSimulating]);
 }
 
 /** A swap's fixes edit the swapped design, so each includes the swap. */

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useMemo } from "react";
 import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
+import { useMarks } from "#src/editor/shared/use-answer.ts";
 import {
   changePlanSettings,
   planSettingsSlice,
@@ -14,7 +15,6 @@ import { answerTable } from "#src/io/report/tables/answer-tables.ts";
 import { UtilizationSection } from "../performance/utilization-section.tsx";
 import { ScalingPanel } from "../scaling/scaling-panel.tsx";
 import { ScalingSteps } from "../scaling/scaling-steps.tsx";
-import { useMarks } from "./answer-view.tsx";
 
 /** Answers "Traffic grows" from the scaling plan, whose steps appear as the search finds them. */
 export function GrowthView({ multiple }: { readonly multiple: number }): ReactNode {

@@ -1,12 +1,16 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import type { Scenario } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
+import { questionOf, questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
-import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";
+import { blastRadiusSlice, presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
+import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
+import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useDiagram, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { onNextFrame } from "#src/editor/widgets/schedule.ts";
@@ -52,7 +56,11 @@ export function PresentLayer() {
     if (slide?.view?.id !== openViewId) session.openView(slide?.view);
   });
   useLaserTool();
+  const isRedacted = useSession((state) => state.redaction !== null);
+  // A question that the presenter asks replaces the slide's.
+  const isAsking = useUi(openQuestionSlice) !== null;
   if (slide === undefined) return null;
+  const scenario = !isRedacted && !isAsking && design.scenarios.get(slide.view?.scenario ?? "");
   const summary = joinNonEmpty(
     [formatJourneySummary(report, slide.journey ?? slide.view?.journey), diagram.shown && viewExtent(diagram, report)],
     " · ",
@@ -61,7 +69,7 @@ export function PresentLayer() {
     <>
       <section className={styles["title"]} aria-label="Slide" aria-live="polite">
         <h2>{slide.name}</h2>
-        {summary && <p>{summary}</p>}
+        {scenario ? <SlideAnswer key={scenario.id} scenario={scenario} /> : summary && <p>{summary}</p>}
       </section>
       {diagram.shown && <OutsideCounts />}
       {isListed ? <SlideList slides={slides} currentIndex={slideIndex} onShow={showSlide} /> : null}
@@ -109,6 +117,16 @@ export function PresentLayer() {
       </div>
     </>
   );
+}
+
+/** States the answer to a what-if view's question, and marks it on the canvas. */
+function SlideAnswer({ scenario }: { readonly scenario: Scenario }): ReactNode {
+  const { session } = useCanvasTools();
+  const question = questionOf(scenario);
+  const { answer } = useAnswer(question);
+  useMarks(answer);
+  useEffect(() => () => uiStore(session).set(blastRadiusSlice, null), [session]);
+  return <p>{`${questionTitle(session.getDesign(), question)}: ${answer?.result ?? "…"} ${answer?.reason ?? ""}`}</p>;
 }
 
 /** Formats a journey's rate and latency, such as "60 req/s · p99 47 ms". Returns null if it has no traffic. */

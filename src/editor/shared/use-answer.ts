@@ -1,10 +1,14 @@
-import { useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
+import { questionTitle } from "#src/core/what-if/saved-questions.ts";
+import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { answerRevisionSlice } from "#src/editor/ui-store/open-question.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useBackgroundAnalysis } from "./use-background-analysis.ts";
 
 interface AnswerRun {
   /** Unless `status` is "ready", this answers the previous inputs. */
@@ -37,4 +41,21 @@ export function useAnswer(question: WhatIfQuestion): AnswerRun {
       if (!cancels) session.startBackgroundAnalysis(query);
     },
   };
+}
+
+/** Shows the answer on the canvas, except during a simulation. */
+export function useMarks(answer: WhatIfAnswer | null): void {
+  const session = useSessionCommands();
+  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  useEffect(() => {
+    if (answer === null || isSimulating || answer.marks.length === 0)
+      return uiStore(session).set(blastRadiusSlice, null);
+    const { question, marks } = answer;
+    const effects = "effects" in question ? question.effects : [];
+    uiStore(session).set(blastRadiusSlice, {
+      title: questionTitle(session.getDesign(), question),
+      nodes: keyBy(marks, (mark) => mark.node),
+      cutEdges: new Set(effects.flatMap(({ type, target = "" }) => (type === "partition" ? target : []))),
+    });
+  }, [session, answer, isSimulating]);
 }
