@@ -78,3 +78,8 @@ test("a component without a type becomes a client if it sends a feature's reques
   expect(design.nodes.get("lift-gates")?.kind).toBe("undecided");
   expect(withFeatureJourneys(design, round, []).nodes.get("lift-gates")?.kind).toBe("client");
 });
+
+test("only an answer moves a stored journey to another client", () => {
+  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts.replace(" 4000/s", ""));
+  expect(senders(withFeatureJourneys(design, round, []).journeys.values())).toEqual(["users", "users", "users"]);
+});

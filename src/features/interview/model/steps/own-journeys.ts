@@ -125,7 +125,11 @@ export const withFeatureJourneys = (
   round: Round,
   events: readonly InterviewEvent[],
   prompt = "",
-): Design => withJourneys(design, unansweredJourneys(design, round, events, prompt));
+): Design =>
+  withJourneys(
+    design,
+    unansweredJourneys(design, round, events, prompt).filter(({ id }) => !design.journeys.has(id)),
+  );
 
 /** Stores an answer. It replaces a rate that was typed for its client, and the features that were reworded or deleted. */
 export const setFeatureJourney: Command<{ readonly journey: Journey; readonly round: Round }> = (
