@@ -16,13 +16,13 @@ function startLayout() {
   session.setLayoutView({ measureFreeArea: () => ({ width: 500, height: 400 }), showProgress, reveal });
   const before = state().design;
   const done = session.autoLayout();
-  const [request, cancel] = [layout.mock.lastCall?.[1], showProgress.mock.lastCall?.[1]];
-  return { session, state, before, done, reveal, request, cancel, layout };
+  return { session, state, before, done, reveal, cancel: showProgress.mock.lastCall?.[1], layout };
 }
 
 test("auto layout uses the free area, fits the result, and is one undo step", async () => {
-  const { session, state, before, done, request, reveal } = startLayout();
+  const { session, state, before, done, layout, reveal } = startLayout();
   await done;
+  const request = layout.mock.lastCall?.[1];
   expect([request?.area, state().undoLabel]).toEqual([{ width: 500, height: 400 }, "Auto layout"]);
   expect(reveal).toHaveBeenCalledWith(null);
   session.undo();
@@ -30,10 +30,19 @@ test("auto layout uses the free area, fits the result, and is one undo step", as
 });
 
 test("canceling stops the engine and discards its result", async () => {
-  const { state, done, request, cancel } = startLayout();
-  cancel?.();
-  expect(request?.signal.aborted).toBe(true);
+  const { state, done, layout, cancel } = startLayout();
+  const aborted: boolean[] = [];
+  layout.mockImplementationOnce(async (_design, { signal }) => {
+    aborted.push(signal.aborted);
+    cancel?.();
+    aborted.push(signal.aborted);
+    return {
+      positions: new Map([...shop.nodes.keys()].map((id, index) => [id, { x: index * 777, y: 0 }])),
+      sizes: new Map(),
+    };
+  });
   await done;
+  expect(aborted).toEqual([false, true]);
   expect([state().canUndo, state().notice?.text]).toEqual([false, "Auto layout was canceled."]);
 });
 

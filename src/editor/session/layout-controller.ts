@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
-import { applyLayout, computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";
@@ -60,6 +59,7 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
     const shown = withLiveTables(design, catalog, diagram);
     const laidOut: string[] = [];
     try {
+      const { applyLayout, computeAutoLayout } = await import("#src/core/design/auto-layout.ts");
       const placement = await computeAutoLayout(shown, selectedNodes, kinds.isContainer, (subgraph) => {
         laidOut.push(...subgraph.nodes.keys());
         return options.layout.layout(subgraph, { area, direction, signal, onProgress });

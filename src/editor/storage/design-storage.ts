@@ -28,7 +28,6 @@ import {
   removeImages,
   StoredImageSet,
 } from "./image-records.ts";
-import { importBackupDesign } from "./import-backup-design.ts";
 import type { LocalBackups } from "./local-backups.ts";
 import { type NameIndexEntry, readNameIndex, type TextStore, writeNameIndex } from "./name-index.ts";
 import { deleteSnapshotIfUnnamed, removeSnapshots } from "./snapshot-records.ts";
@@ -335,9 +334,10 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       const backup = (await copies?.find(design.id)) ?? null;
       const minRevision = backup?.text === null ? backup.revision + 1 : 1;
       const importOptions = { kinds, nowMs: clock.nowMs(), minRevision, addsCopy };
-      const imported = await write(async (database) =>
-        succeed(await importBackupDesign(database, design, importOptions)),
-      );
+      const imported = await write(async (database) => {
+        const { importBackupDesign } = await import("./import-backup-design.ts");
+        return succeed(await importBackupDesign(database, design, importOptions));
+      });
       if (!imported.ok) return imported;
       const { added, ...outcome } = imported.value;
       if (added !== null) await afterWrite(added, null, design.pictures);
