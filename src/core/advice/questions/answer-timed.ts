@@ -193,8 +193,8 @@ function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[]
             ? "never drains"
             : recoveryMs === 0
               ? `drains within the ${duration(impact.durationMs)}`
-              : `drains in ${duration(recoveryMs)}`;
-        return `${nodeName(design, node)}: ${count(peak)} ${broker === undefined ? "requests" : broker === node ? "messages" : `messages in ${nodeName(design, broker)}`}, ${end}`;
+              : `empty ${duration(recoveryMs)} after it ends`;
+        return `${nodeName(design, node)}: up to ${count(peak)} ${broker === undefined ? "requests" : broker === node ? "messages" : `messages in ${nodeName(design, broker)}`}, ${end}`;
       }),
     ),
     ...list(
