@@ -3,6 +3,7 @@ import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { type RouteCall, withListedCalls } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { callRates } from "#tests/support/call-rates.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 
@@ -28,6 +29,18 @@ describe("inference with routes", () => {
   it("keeps other journeys away from the service that a route picks", () => {
     const { edges } = list(shop, "write", "gateway", { edge: "gateway-to-cart" });
     expect(edges.get("gateway-to-cart")?.settings).toEqual({ calls: { "users-writes": 1 } });
+  });
+
+  it("doesn't move another client if a route picks a service for one client's reads", () => {
+    const sketch = sketchFrom("users reads 900/s, staff reads 40/s -> gateway\ngateway -> menu, cart");
+    const rates = callRates(list(sketch, "read", "gateway", { edge: "gateway-to-cart" }));
+    expect(rates).toMatchObject({ "gateway-to-cart": 920, "gateway-to-menu": 20 });
+  });
+
+  it("keeps the writes of a service that publishes events if a route sends it the reads", () => {
+    const sketch = sketchFrom(`${both} -> gateway -> menu, filing\nfiling -> mysql, kafka`);
+    const edited = list(sketch, "read", "gateway", { edge: "gateway-to-filing" });
+    expect(callRates(edited)["filing-to-kafka"]).toBe(callRates(sketch)["filing-to-kafka"]);
   });
 
   it("keeps a journey on the branch that its own route needs", () => {

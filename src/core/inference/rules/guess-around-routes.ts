@@ -4,6 +4,7 @@ import { leadsTo } from "./keyword-matching.ts";
 import { carries, type Flow, isOrdinaryCall, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
 import { isGeneralTraffic } from "./read-write-split.ts";
 import { leadsToBackend, servicesNamedBy } from "./routing.ts";
+import { isSideEffect } from "./side-calls.ts";
 import { routedCalls, serviceName } from "./target-groups.ts";
 import { hasUserShare } from "./weighted-calls.ts";
 
@@ -33,20 +34,22 @@ export function guessAroundUserCalls({ node, flows, calls }: Visit): void {
 export function guessAroundRoutes({ node, flows, calls }: Visit): void {
   if (node.listed.size === 0 || !forwards(node)) return;
   const backends = calls.filter((edge) => leadsToBackend(edge) && !hasUserShare(edge));
-  const taken = new Set<string>();
+  const taken: (readonly [Flow, string])[] = [];
   for (const flow of flows) {
     const [service, other] = new Set(backends.filter((edge) => listedOn(edge, flow)?.length).map(serviceOf));
     if (service === undefined || other !== undefined) continue;
-    if (backends.some((edge) => carries(edge, flow) && serviceOf(edge) !== service)) taken.add(service);
+    if (backends.some((edge) => carries(edge, flow) && serviceOf(edge) !== service)) taken.push([flow, service]);
   }
-  if (taken.size === 0) return;
+  if (taken.length === 0) return;
   const choose = (flow: Flow): readonly SketchEdge[] => {
     const usable = backends.filter((edge) => carries(edge, flow));
     if (node.listed.has(flow.journey.id)) return usable;
     const named = servicesNamedBy(flow.journey, usable);
     const isNeeded = (edge: SketchEdge): boolean =>
       named.includes(edge) || (isGeneralTraffic(flow.journey) && hasUnlistedCall(edge.target));
-    const free = usable.filter((edge) => !taken.has(serviceOf(edge)) || isNeeded(edge));
+    const isTaken = (edge: SketchEdge): boolean =>
+      taken.some(([owner, service]) => service === serviceOf(edge) && displaces(owner, flow, edge.target));
+    const free = usable.filter((edge) => !isTaken(edge) || isNeeded(edge));
     // A journey keeps the branch that it needs to reach a caller on its own route.
     const isCutOff = (caller: SketchNode): boolean =>
       caller.listed.has(flow.journey.id) && !free.some((edge) => leadsTo(edge, flow, (other) => other === caller));
@@ -63,6 +66,15 @@ export function guessAroundRoutes({ node, flows, calls }: Visit): void {
     const users = flows.filter((flow) => chosen.get(flow)?.includes(edge));
     if (flows.some((flow) => carries(edge, flow) && !users.includes(flow))) limitToJourneys(edge, users, "route");
   }
+}
+
+/**
+ * A named journey is a feature, which can have a service to itself. A client's general reads say nothing about other
+ * clients, or about the writes that the service's side effects need.
+ */
+function displaces({ journey }: Flow, other: Flow, { outgoing }: SketchNode): boolean {
+  const isNeededWrite = other.operation === "write" && outgoing.some(isSideEffect);
+  return !isGeneralTraffic(journey) || (journey.source === other.journey.source && !isNeededWrite);
 }
 
 /** Whether a service's routes leave out one of its calls, which shows that it also serves other requests. */
