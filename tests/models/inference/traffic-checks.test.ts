@@ -30,6 +30,8 @@ describe("a plausible reading", () => {
     ["users 100/s -> api -> mysql; api -> stripe: 5%", "api-to-stripe", 5],
     [`${both} -> api -> mysql; api ~> step functions: start workflow`, "api-to-step-functions", 10],
     ["users 100/s -> api -> mysql: 3 queries", "api-to-mysql", 300],
+    ["users 100/s -> api -> mysql: 2 reads", "api-to-mysql", 200],
+    ["users writes 100/s -> api -> kafka -> ocr worker -> s3", "ocr-worker-to-amazon-s3", 100],
     ["users 100/s -> api -> mysql; api -> review: 1 in 1000", "api-to-review", 0.1],
     ["users 100/s -> api -> mysql; api -> review: .5%", "api-to-review", 0.5],
     ["users 100/s -> api -> review: 1 in 5 minutes", "api-to-review", 100],

@@ -6,6 +6,7 @@ import { isOnRequestPath } from "./imported-calls.ts";
 import { operationsOn, type Visit } from "./node-traffic.ts";
 import { settingsOf } from "./product-guesses.ts";
 import { namesAlert } from "./side-calls.ts";
+import { fileWork } from "./worker-speed.ts";
 
 const aggregationFactor = 100;
 /** AWS Lambda's default for a Kinesis event source. */
@@ -44,9 +45,7 @@ function isAggregate({ source, target, label }: SketchEdge): boolean {
 }
 
 const archives = tokenize("archive lake lakehouse datalake backup cold glacier parquet iceberg hdfs log");
-const media = tokenize(
-  "transcoder transcode transcoding encoder encoding thumbnail thumbnailer resize resizer renderer image photo video media pdf upload file crawler fetcher",
-);
+const media = tokenize(`${fileWork} upload file crawler fetcher`);
 
 const loadsInBulk = ({ kind }: SketchNode): boolean => kind === "data-warehouse" || kind === "time-series-database";
 

@@ -75,7 +75,7 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
   // Matches a fan-out such as "200 followers per post", but not a rate such as "200 posts per second".
   const fanOut =
     /(?<![\d.,])(\d{1,4}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)/u.exec(text) ??
-    /^(\d{1,4}) (?:queries|calls|lookups)$/.exec(text);
+    /^(\d{1,4}) (?:queries|calls|lookups|reads|writes)$/.exec(text);
   if (fanOut !== null) guess(edge, "calls", Number(fanOut[1]), "label");
   else if (percent <= 100)
     guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", roundToDigits(percent / 100, 12), "label");

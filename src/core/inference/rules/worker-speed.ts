@@ -6,9 +6,10 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 
-const cpuBound = tokenize(
-  "transcoder transcode transcoding encoder encoding ffmpeg imagemagick thumbnail thumbnailer resize resizer render renderer converter compressor image photo video media pdf ocr scanner trainer training gpu ml inference build runner grader judge",
-);
+/** Words for work on one file at a time. */
+export const fileWork =
+  "transcoder transcode transcoding encoder encoding ffmpeg imagemagick thumbnail thumbnailer resize resizer render renderer converter compressor image photo video media pdf ocr scanner";
+const cpuBound = tokenize(`${fileWork} trainer training gpu ml inference build runner grader judge`);
 
 /** Guesses a worker's speed from what it consumes and calls. Returns no settings if its jobs may keep a core busy. */
 export function guessWorkerSpeed(node: SketchNode): Settings {
