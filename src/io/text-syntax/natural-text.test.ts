@@ -76,6 +76,9 @@ describe("natural text", () => {
     ["lb -> frontend 40ms -> pg", "Load balancer -> Frontend (service) 40 ms -> PostgreSQL"],
     ["card network 8/s 99.9% -> api", "Card network 8/s 99.9% availability -> API"],
     ["foo x3; foo 95% hit rate", "Foo x3 95% hit rate"],
+    ["detector -> 2% alerts queue", "Detector -> Alerts queue: 2%"],
+    ["api -> ledger (external, limit 20/s)", "API -> Ledger (external, rate limit 20/s)"],
+    ["api -> stripe quota 500/s", "API -> Stripe (rate limit 500/s)"],
     ["postgres => 2 read replicas", "PostgreSQL => Read replicas x2"],
   ])("reads %j as %j", (text, written) => {
     const { design, warnings } = applyTextSyntax(text);
@@ -91,6 +94,8 @@ describe("natural text", () => {
     ["2 nginx", { instances: 2 }],
     ["api with 3 replicas", { instances: 3 }],
     ["lb -> app x3", { instances: 3 }],
+    ["frobs x3 50 rps each", { instances: 3, capacityPerSecond: 50 }],
+    ["lb -> frobs x3 6/min each", { instances: 3, capacityPerSecond: 0.1 }],
     ["postgres with 8 shards and 2 read replicas each", { shards: 8, replicasPerShard: 2, readFrom: "replicas" }],
     ["postgres with 8 shards, 2 replicas", { shards: 8, replicasPerShard: 2, readFrom: "replicas" }],
     ["mongo (4 shards, 1 failover replica)", { shards: 4, replicasPerShard: 1 }],
@@ -123,6 +128,8 @@ describe("natural text", () => {
     ["50k sensors every 10s", 5000],
     ["90,000 water meters every 15 min", 100],
     ["sensors 50000 devices every 10s", 5000],
+    ["600 clinics 2/min each", 20],
+    ["50 users 3 rps each", 150],
     ["sync job 40 ms every 2s", 0.5],
   ])("reads the rate in %j", (text, rate) => {
     const { design, warnings } = applyTextSyntax(text);
@@ -154,6 +161,7 @@ describe("natural text", () => {
     ["api (8 racks) x2", "8 racks"],
     ["orders (postgres 2 racks)", "2 racks"],
     ["api cpu 70%", "70%"],
+    ["10% of users", "10%"],
     ["api x4 8 racks 20ms", "8 racks"],
     ["404 handler", "404"],
   ])("marks the unknown amount in %j", (text, amount) => {
@@ -171,6 +179,7 @@ describe("natural text", () => {
     ["api -> db: batch 0", "out of range"],
     ["api -> db: query 20 ms", "“20 ms” is only a label"],
     ["api -> db: gzip 70% compression", "“70%” is only a label"],
+    ["api -> db: 2 reads, 1 write", "“2 reads, 1 write” is only a label"],
     ["kafka 7 days", "no unlabeled duration"],
     ["loader (every 5 min) -> s3; kafka -> loader", "The schedule is ignored"],
     ["api x2; api x3", "replaces an earlier one"],

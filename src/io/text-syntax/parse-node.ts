@@ -102,7 +102,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   const before =
     inQuotes === null ? readCountBefore(rawText.slice(skipped, rest), "scheduledPerSecond" in split.amounts) : null;
   const afterCount = skipped + (before?.length ?? 0);
-  const leading = readLeadingFacts(inQuotes === null ? rawText.slice(afterCount, rest) : "");
+  const leading = readLeadingFacts(inQuotes === null ? rawText.slice(afterCount, rest) : "", true);
   const nameFrom = afterCount + leading.length;
   const typed = decodeLineBreaks(rawText.slice(nameFrom, rest)).replace(/\s+/g, " ").trim();
   const plain = context === null ? typed : withoutMarkup(typed);

@@ -15,7 +15,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import type { ParsedNode, ParsedRate, ParsedText, Warn } from "./parsed-text.ts";
-import { resolveNewNode } from "./plan-node.ts";
+import { resolveNewNode, undecided } from "./plan-node.ts";
 
 /** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
 export function withScheduledRates(
@@ -27,7 +27,8 @@ export function withScheduledRates(
     ...arrows.flatMap(({ to }) => to ?? []).map(({ nodeIndex }) => nameKeyOf(nodes[nodeIndex] ?? {})),
     ...calls.map(({ target }) => nameKeyOf(existing.get(target) ?? {})),
   ]);
-  return nodes.map(({ scheduledPerSecond, ...node }): ParsedNode => {
+  return nodes.map((parsed): ParsedNode => {
+    const { scheduledPerSecond, ...node } = called.has(nameKeyOf(parsed)) ? parsed : withRatePerClient(parsed);
     if (scheduledPerSecond === undefined) return node;
     if (node.rates || called.has(nameKeyOf(node))) {
       const text =
@@ -39,6 +40,15 @@ export function withScheduledRates(
     const perSecond = scheduledPerSecond * ((isClient && node.instances) || 1);
     return { ...(isClient ? omit(node, "instances") : node), rates: [{ operation: "read", perSecond, isTotal: true }] };
   });
+}
+
+/** In "500 clinics 2/min each", the rate isn't a capacity: the name implies a client, or no type and a slow sender. */
+function withRatePerClient(node: ParsedNode): ParsedNode {
+  const [fact, other] = node.facts ?? [];
+  if (other || node.rates || fact?.key !== "capacityPerSecond" || !fact.text.endsWith("each")) return node;
+  const sender = { ...omit(node, "facts"), scheduledPerSecond: Number(fact.value) };
+  const { kind } = resolveNewNode(omit(sender, "instances"));
+  return kindDirectory.isSource(kind) || (kind === undecided && sender.scheduledPerSecond < 1) ? sender : node;
 }
 
 /**

@@ -187,10 +187,12 @@ function findUnapplied(label: string): string | undefined {
     findQuantity(label.replace(/\bevery \d+/i, "")) ??
     fact ??
     percentage ??
-    /\b(?:time-?out \d+|retry \d+|on hit)\b/i.exec(label)?.[0]
+    /\b(?:time-?out \d+|retry \d+|on hit|\d+ (?:read|write)s?, ?\d+ \w+)\b/i.exec(label)?.[0]
   );
 }
 
+/** Matches the end of "2 reads, 1 write", which isn't another component. */
+const operationCount = / ?\d{1,4} (?:read|write)s?\b(?![ /-]\w)/y;
 const parentheses = /\([^()\n\r;{}<>]{1,200}\)/y;
 
 /**
@@ -206,6 +208,12 @@ function skipLabel(cursor: Cursor, listEnd: string | undefined): number | null {
     const { offset } = cursor;
     const token = takeToken(cursor);
     if (token?.is === "label") colon = cursor.offset;
+    else if (
+      token?.is === "," &&
+      /\d (?:read|write)s?$/.test(text.slice(Math.max(0, offset - 8), offset)) &&
+      cursor.takeSticky(operationCount)
+    )
+      continue;
     else if (text.charAt(offset) === "(") cursor.offset += cursor.matchSticky(parentheses)?.[0].length ?? 1;
     else if (token === null)
       cursor.offset += text.charAt(offset) === "\\" && /\S/.test(text.charAt(offset + 1)) ? 2 : 1;

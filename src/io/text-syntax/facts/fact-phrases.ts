@@ -95,7 +95,7 @@ const rows: readonly Row[] = [
   ["concurrency", number, "concurrency|concurrent requests", "(?:max )?concurrency"],
   ["maxConnections", number, "max connections", "max[ _]connections"],
   ["capacityPerSecond", rate, `${each}|capacity`, "capacity"],
-  ["rateLimitPerSecond", rate, "(?:rate )?limit|throttle|quota", "rate limit(?:ed to)?|throttle(?:d (?:at|to))?"],
+  ["rateLimitPerSecond", rate, "(?:rate )?limit|throttle|quota", "(?:rate )?limit(?:ed to)?|quota|throttle(?:d (?:at|to))?"],
   ["ttlMs", time, "ttl", "ttl"],
   ["retention", time, "retention", "retention"],
   ["coldStartMs", time, "cold starts?", "cold starts?"],

@@ -139,8 +139,14 @@ function readItem(item: string, subject: string): Amounts | null {
   return { facts: [{ text: item, key, value, isPair: true }] };
 }
 
-/** Reads the facts before a name, as in "multi-AZ postgres" and "16 GB redis". */
-export function readLeadingFacts(name: string): { readonly amounts: Amounts; readonly length: number } {
+/**
+ * Reads the facts before a name, as in "multi-AZ postgres" and "16 GB redis".
+ * @param readsPercentage true to also read "2% alerts queue"
+ */
+export function readLeadingFacts(
+  name: string,
+  readsPercentage = false,
+): { readonly amounts: Amounts; readonly length: number } {
   const [first = ""] = name.split(" ", 1);
   // A runtime stays in the name, where it tells "java lambda" from "python lambda".
   if (isRuntime(first)) return { amounts: readAmounts(first, true, name).amounts, length: 0 };
@@ -149,8 +155,10 @@ export function readLeadingFacts(name: string): { readonly amounts: Amounts; rea
     // A leading "L4" or "T4" is part of the name.
     const { amounts, rest } = readAmounts(head, /^\d/.test(head), tail);
     const isFact = rest === 0 && amounts.facts !== undefined && !amounts.facts.some(({ key }) => key === "workers");
+    const isPercentage = readsPercentage && rest === 0 && amounts.percentage !== undefined && !/^of\s/i.test(tail);
     // In "30 GB heap", the size is not a component's.
-    if (isFact && (amounts.facts?.[0]?.key !== "size" || recognizeName(tail).kind !== null))
+    const needsType = isPercentage || amounts.facts?.[0]?.key === "size";
+    if ((isFact || isPercentage) && (!needsType || recognizeName(tail).kind !== null))
       return { amounts, length: name.length - tail.length };
   }
   return { amounts: {}, length: 0 };
