@@ -1,4 +1,5 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Fit, fitLoad, type Sizer } from "#src/core/planning/scaling/fit-load.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
@@ -57,7 +58,15 @@ export function* reliefsFor(
       all,
       ({ remedy, need }) => `${remedy.type} ${remedy.node} ${remedy.type === "repartition" && need?.node}`,
     );
-    const [first, ...others] = Array.from(latest.values(), ({ remedy }) => remedy);
+    const [first, ...others] = Array.from(latest.values(), ({ remedy, need }) => {
+      // The stream gets only the largest split, so a smaller one only adds consumers.
+      const { type, node: stream, size = 0 } = remedy;
+      const isLarger = (other: Remedy): boolean =>
+        other.type === type && other.node === stream && Number(other.size) > size;
+      return need && need.node !== stream && [...latest.values()].some((each) => isLarger(each.remedy))
+        ? { ...remedy, title: `Add instances to ${nodeName(design, need.node)}` }
+        : remedy;
+    });
     if (first === undefined) return;
     yield {
       ...fixOf(design, { ...first, apply: () => fit.design }),
