@@ -151,7 +151,7 @@ export const singleControlPlane = nodeRule({
     return {
       budgetImpact: degrades(minutes, isScheduler ? undefined : allRequestsOf(design.journeys)),
       maxSeverity: "low",
-      title: isScheduler ? `${node.name} has no standby` : `An outage of ${node.name} would go undetected`,
+      title: `${node.name} has no standby`,
       evidence: { units: node.metrics.units, availability },
       impact: `Its only instance is down for ${formatDowntime(minutes)} per year. During that time, ${isScheduler ? "no scheduled jobs start" : `failed components aren't ${node.kind === "orchestrator" ? "restarted" : "detected"}`}.`,
       detection: `Monitor a heartbeat from ${node.name} externally.`,
