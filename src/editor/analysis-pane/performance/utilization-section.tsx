@@ -110,6 +110,8 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   const shards = replicatedShards(design, catalog, row.id);
   const perShard = shards > 1 ? " per shard" : "";
   const needed = Math.ceil((row.instancesRecommended ?? 0) / shards);
+  // A service without machines, such as a payment provider, has no instances to count.
+  if (Math.max(needed, instances) === 1 && kind.deployment(node.settings ?? {}) === null) return kind.title;
   if (needed <= instances || isReadOnly) return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
   const settings = instanceCountSettings(node, kind, needed);
   const label = `Scale ${name} to ${formatInstanceSettings(settings)}${perShard}`;
