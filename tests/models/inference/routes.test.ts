@@ -32,9 +32,9 @@ describe("inference with routes", () => {
   });
 
   it("doesn't move another client if a route picks a service for one client's reads", () => {
-    const sketch = sketchFrom("users reads 900/s, staff reads 40/s -> gateway\ngateway -> menu, cart");
+    const sketch = sketchFrom("users reads 900/s writes 100/s, staff reads 40/s -> gateway\ngateway -> menu, cart");
     const rates = callRates(list(sketch, "read", "gateway", { edge: "gateway-to-cart" }));
-    expect(rates).toMatchObject({ "gateway-to-cart": 920, "gateway-to-menu": 20 });
+    expect(rates).toMatchObject({ "gateway-to-cart": 920, "gateway-to-menu": 120 });
   });
 
   it("keeps the writes of a service that publishes events if a route sends it the reads", () => {

@@ -62,10 +62,11 @@ export function guessAroundRoutes({ node, flows, calls }: Visit): void {
     return free.length > 0 ? kept : previous.length > 0 ? previous : usable;
   };
   const chosen = new Map(flows.map((flow) => [flow, choose(flow)]));
-  for (const edge of backends) {
-    const users = flows.filter((flow) => chosen.get(flow)?.includes(edge));
-    if (flows.some((flow) => carries(edge, flow) && !users.includes(flow))) limitToJourneys(edge, users, "route");
-  }
+  const usersOf = (edge: SketchEdge): Flow[] => flows.filter((flow) => chosen.get(flow)?.includes(edge));
+  const limited = backends.filter((edge) => flows.some((flow) => carries(edge, flow) && !usersOf(edge).includes(flow)));
+  // A router prefers the targets that list a journey, so a journey that stays split must be listed on all of them.
+  const isShared = limited.flatMap(usersOf).some((flow) => !node.listed.has(flow.journey.id));
+  for (const edge of isShared ? backends : limited) limitToJourneys(edge, usersOf(edge), "route");
 }
 
 /**
