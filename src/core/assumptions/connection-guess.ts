@@ -30,6 +30,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   label: ({ source, target, label }) => `the connection from ${source} to ${target} is labeled “${label}”`,
   replication: ({ source, target }) => `${source} and ${target} are databases of the same type`,
   reply: ({ source, target }) => `${target} calls ${source}, so this looks like the response`,
+  "cache-aside": ({ source, target }) => `the callers of ${source} read ${target} themselves on a miss`,
   platform: ({ target }) => `${target} manages the system and serves no requests`,
   loop: ({ source, target }) => `the call from ${source} to ${target} closes a loop that would never end`,
   "change-stream": ({ source, target }) => `a database such as ${source} sends only its changes to ${target}`,

@@ -17,6 +17,7 @@ export type EdgeRule =
   | "replication"
   | "push"
   | "reply"
+  | "cache-aside"
   | "platform"
   | "loop"
   | "change-stream"

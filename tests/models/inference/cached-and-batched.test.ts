@@ -68,3 +68,21 @@ test("treats a global load balancer as managed", () => {
   const [node] = sketchFrom("global load balancer").nodes.values();
   expect(node?.settings?.["productId"]).toBe("managed-load-balancer");
 });
+
+test.each([
+  ["api -> redis -> mysql; api -> mysql", 20],
+  // The labeled call adds a write to each request, so the misses still go through the cache.
+  ["api -> redis -> mysql; api -> mysql: writes", 120],
+  ["api -> redis -> mysql", 20],
+])("counts each miss once in %s", (text, rate) => {
+  const { nodes } = reportOf(`users reads 100/s -> ${text}`);
+  expect(nodes.find(({ id }) => id === "mysql")?.arrivalsPerSecond).toBeCloseTo(rate, 1);
+});
+
+test.each([
+  ["router worker", 20],
+  ["prefs worker", 100],
+])("a worker that passes messages on looks up data that it isn't named for: %s", (worker, rate) => {
+  const design = sketchFrom(`users writes 100/s -> kafka -> ${worker} -> prefs cache, prefs db, email queue`);
+  expect(edgeRatesOf(design)[`${worker}>prefs db`]).toBe(rate);
+});

@@ -83,7 +83,14 @@ export function guessLookup({ node, calls, hasReads }: Visit): void {
   if (node.role !== "server" || lookup?.target.kind !== "cache" || second !== undefined) return;
   const cache = lookup.target;
   const misses = calls.filter(isOnMiss);
-  if (misses.length === 0 && !hasUserHitRate(cache)) return;
+  // In "Router worker -> Prefs cache, Prefs DB, Email queue", the worker consults that data and doesn't own it.
+  const data = calls.find(({ target }) => takesQueries(target))?.target.name;
+  const isConsulted =
+    !hasReads &&
+    node.kind === "worker" &&
+    calls.some(({ target }) => target.role === "broker") &&
+    [...cache.name].some((word) => data?.has(word) && !node.name.has(word));
+  if (misses.length === 0 && !hasUserHitRate(cache) && !isConsulted) return;
   if (labeledOperation(lookup) === "write" || !isUndecided(lookup)) return;
   const others = calls.filter((edge) => edge !== lookup && !isOverhead(edge));
   const sources = others.filter(

@@ -17,3 +17,22 @@ export function holdsSeparateData({ target, label, record }: SketchEdge, hasExpl
 export function hasUserHitRate({ record }: SketchNode): boolean {
   return userSettings(record)["hitRatio"] !== undefined;
 }
+
+const isPlain = ({ values, label, skippedBy }: SketchEdge): boolean => values.size + label.size + skippedBy.size === 0;
+
+/** If every caller of a cache also calls its database, the cache's own arrow to it shows the same misses again. */
+export function repeatsMiss(edge: SketchEdge): boolean {
+  const { kind, record, incoming } = edge.source;
+  return (
+    kind === "cache" &&
+    edge.target.role === "store" &&
+    isPlain(edge) &&
+    !userSettings(record)["strategy"] &&
+    incoming.length > 0 &&
+    incoming.every(
+      (lookup) =>
+        !holdsSeparateData(lookup) &&
+        lookup.source.outgoing.some((call) => call.target === edge.target && isPlain(call)),
+    )
+  );
+}

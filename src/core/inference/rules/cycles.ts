@@ -14,6 +14,7 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
+import { repeatsMiss } from "./cache-contents.ts";
 
 /** Finds the edges that aren't ordinary calls: replication, pushes to clients, and replies. */
 export function guessReplies(sketch: Sketch): void {
@@ -22,6 +23,7 @@ export function guessReplies(sketch: Sketch): void {
     const isGroup = source.role === "container" || target.role === "container";
     if (target.role === "source" || isGroup || source === target) guessDrawnOnly(edge, "push");
     else if (isControlRoute(edge)) guessDrawnOnly(edge, "platform");
+    else if (repeatsMiss(edge)) guessDrawnOnly(edge, "cache-aside");
     else if (
       source.role === "store" &&
       isSameDatabase(source.kind, target.kind) &&
