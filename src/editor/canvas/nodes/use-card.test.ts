@@ -30,3 +30,25 @@ test("a card keeps its identity until something that it shows changes", () => {
   expect(cardAt(1001)).toBe(card);
   expect(cardAt(1200).status?.value).toBe("60%");
 });
+
+test("a provider that is assumed to have no limit shows its rate, but no utilization", () => {
+  const node = { id: "sms", kind: "notification-provider" };
+  const kind = catalog.get(node.kind) ?? expect.unreachable();
+  const designWith = (settings = {}) => ({ ...emptyDesign(), nodes: new Map([[node.id, { ...node, settings }]]) });
+  const load = { arrivalsPerSecond: 20, demandPerSecond: 20, capacityPerSecond: 1000, demandUtilization: 0.02 };
+  const state: Partial<SessionState> = {
+    design: designWith(),
+    sizedDesign: designWith({ rateLimitPerSecond: 1e12 }),
+    load: 1,
+    headline: null,
+    whatIfEffects: [],
+    nodeMetrics: new Map([[node.id, { id: node.id, ...load, saturated: false, availability: 1 }]]),
+  };
+  const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
+  expect(createCardSelector(sources)(state as SessionState)).toMatchObject({
+    caption: "No limit assumed",
+    throughput: { value: "20" },
+    status: null,
+    bar: null,
+  });
+});

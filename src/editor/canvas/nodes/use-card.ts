@@ -39,12 +39,14 @@ export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
   return !hasMetrics && live === undefined && impact === undefined;
 }
 
+const noLimitCaption = "No limit assumed";
+
 /** Says that the card's metrics assume another rate limit or more instances than the design has, without the count. */
 function resizedCaption(node: DesignNode, sizedDesign: Design | null): string | null {
   const { settings, guessed } = sizedDesign?.nodes.get(node.id) ?? node;
   const limit = settings?.["rateLimitPerSecond"];
   if (guessed?.["rateLimitPerSecond"] === factRule) return `Limit ${formatCount(Number(limit))}/s`;
-  if (limit !== node.settings?.["rateLimitPerSecond"]) return "No limit assumed";
+  if (limit !== node.settings?.["rateLimitPerSecond"]) return noLimitCaption;
   const sized = settings?.["instances"];
   if (sized === undefined || sized === node.settings?.["instances"]) return null;
   const typed = userSettings(node)["instances"];
@@ -78,6 +80,8 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     if (card !== null && inputs.every((input, index) => input === lastInputs[index])) return card;
     lastInputs = inputs;
     let next = cardAppearance(node, kind, { facts, metrics, reportFacts, isBottleneck, blockerName });
+    // A provider's capacity is then only a placeholder, so a percentage of it means nothing.
+    if (caption === noLimitCaption && kind.role === "external") next = { ...next, status: null, bar: null };
     if (caption !== null) next = withCaption(next, caption);
     if (impact !== undefined) next = blastRadiusAppearance(next, impact);
     else if (live !== undefined) next = liveAppearance(next, live, facts.rateNoun, reportFacts?.shards);

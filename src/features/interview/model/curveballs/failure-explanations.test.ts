@@ -78,3 +78,10 @@ test("a write survives a cache outage because it skips the cache", async () => {
   const { result } = await prepare("social-feed", text, outage.id, outage);
   expect(result.found).toBe("Publish a post can continue without Cache");
 });
+
+test("a database shows the load that a cache outage adds, even if it has headroom", async () => {
+  const outage = genericFailure("cache", { type: "down", parts: ["cache"] }, "");
+  const text = "Browsers -> load balancer -> API -> Cache, Cassandra x60";
+  const { result } = await prepare("url-shortener", text, outage.id, outage);
+  expect(result.marks).toContainEqual(expect.objectContaining({ node: "cassandra", role: null }));
+});

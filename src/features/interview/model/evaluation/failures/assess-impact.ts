@@ -113,6 +113,10 @@ export function assessImpact(
   const verdict =
     findErrors(situation) ?? findSlowdown(situation) ?? findStall(situation) ?? explainSurvival(situation);
   const marks = [
+    // A component without a mark would keep showing its normal load. A later mark replaces an earlier one.
+    ...loaded.flatMap((node) =>
+      targetsOf(effects).includes(ownerId(node.id)) ? [] : { ...markLoad(node), role: null },
+    ),
     ...loaded.filter((node) => node.demandUtilization > utilizationTarget).map(markLoad),
     ...path.nodes
       .slice(0, 1)
