@@ -83,3 +83,36 @@ test("only an answer moves a stored journey to another client", () => {
   const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts.replace(" 4000/s", ""));
   expect(senders(withFeatureJourneys(design, round, []).journeys.values())).toEqual(["users", "users", "users"]);
 });
+
+const bloodBank =
+  "Design a blood bank. Hospitals make 3,000 inventory lookups per second and 50 orders per second. Donors book 200 appointments per second. Inventory lookups must return within 200 ms at p95.";
+
+test("without listed features, the prompt's rates become journeys, and an answer keeps the others", () => {
+  const design = withFeatureJourneys(blank, round, [], bloodBank);
+  const journeys = [...design.journeys.values()];
+  expect(journeys).toMatchObject([
+    { name: "Hospitals make inventory lookups", operation: "read", ratePerSecond: 3000 },
+    { name: "Orders", operation: "write", ratePerSecond: 50 },
+    { name: "Donors book appointments", operation: "write", ratePerSecond: 200 },
+  ]);
+  const answered = journeys[0] && setFeatureJourney(design, { journey: journeys[0], round, prompt: bloodBank });
+  expect(answered?.ok && names(answered.value)).toEqual(names(design));
+});
+
+test.each([
+  [bloodBank, "", ["p95 200", "", ""]],
+  [
+    "Gates scan 4,000 passes per second and must open within 300 ms. Skiers buy passes.",
+    liftNotes,
+    ["p99 300", "", ""],
+  ],
+  ["Design ski passes. Keep p99 under 80 ms.", liftNotes, ["p99 80", "p99 80", "p99 80"]],
+  ["Design ski passes. The motor takes 900 ms.", liftNotes, ["", "", ""]],
+])("a latency target goes to the feature that it's about: %s", (prompt, text, slos) => {
+  const journeys = unansweredJourneys(text ? withText(blank, text) : blank, round, [], prompt);
+  expect(
+    journeys.map(({ latencyTargets = [] }) =>
+      latencyTargets.map(({ percentile, ms }) => `p${percentile} ${ms}`).join(),
+    ),
+  ).toEqual(slos);
+});

@@ -23,7 +23,8 @@ import { readEstimates, readValue } from "./read-estimates.ts";
 /** The peak rate that's suggested if the notes have none, in req/s. */
 const suggestedRate = 100;
 const maxFeatures = 12;
-const readVerb = /\b(?:get|view|read|search|find|see|list|browse|track|check|open|watch|look|show|download)(?:e?s)?\b/i;
+const readVerb =
+  /\b(?:get|view|read|search|find|see|list|browse|track|check|open|watch|look(?:up)?|show|download)(?:e?s)?\b/i;
 const generalIds = ["read", "write"];
 
 export const isGeneral = ({ id }: Journey): boolean => generalIds.includes(id);
@@ -48,18 +49,40 @@ function guessSender(design: Design, { name = "", source }: Journey): string {
   return clearBest(clientsOf(design), score)?.id ?? source;
 }
 
-/** Returns the rate that a prompt gives for a feature, as in "Gates scan 4,000 passes per second". */
-function findPromptRate(prompt: string, feature: string, features: readonly string[]): number | null {
-  const [amount = ""] = prompt
-    .split(/[.,;]\s| and /)
-    .filter((clause) => clearBest(features, (name) => countSharedStems(name, clause)) === feature)
-    .flatMap((clause) => /\d[\d,.]*(?:[km]| thousand| million)?(?=[a-z ]*(?:\/s\b| per second))/i.exec(clause) ?? []);
-  return readValue(amount, "per second");
+const ratePhrase = / ?(\d[\d,.]*(?:[km]\b| thousand| million)?)([a-z ]*?)(?: times)?(?:\/s\b| per second).*/i;
+const clausesOf = (text: string): string[] => text.split(/[.,;]\s| and /);
+
+/** Returns the features that a prompt gives rates for. A single rate is usually the total of several features. */
+function listPromptFeatures(prompt: string): string[] {
+  const features = clausesOf(prompt).flatMap((clause) =>
+    ratePhrase.test(clause) ? clause.replace(ratePhrase, "$2").trim() || [] : [],
+  );
+  return features.length > 1 ? features : [];
+}
+
+/** Returns a feature's rate and latency SLO, as in "Gates scan 4,000 passes per second and open within 300 ms". */
+function readPrompt(prompt: string, feature: string, features: readonly string[]): Partial<Journey> {
+  let facts: Partial<Journey> = {};
+  for (const sentence of prompt.split(/\.\s/)) {
+    // A clause that names no feature is about the previous one. A latency that follows none applies to all.
+    let subject: string | undefined;
+    for (const clause of clausesOf(sentence)) {
+      const named = clearBest(features, (name) => countSharedStems(name, clause));
+      subject = named ?? subject;
+      const ratePerSecond = readValue(ratePhrase.exec(clause)?.[1] ?? "", "per second");
+      const ms = Number(/(?:within|under|below|<|p\d\d\D*) ?(\d+) ?ms\b/i.exec(clause)?.[1]);
+      const percentile = Number(/\bp([5-9]\d(?:\.\d)?)/i.exec(clause)?.[1] ?? 99);
+      if (ratePerSecond && named === feature) facts = { ratePerSecond, ...facts };
+      if (ms && (subject ?? feature) === feature) facts = { ...facts, latencyTargets: [{ percentile, ms }] };
+    }
+  }
+  return facts;
 }
 
 /** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
 function featureJourneys(design: Design, round: Round, prompt = ""): readonly Journey[] {
-  const features = listFeatures(design, round)
+  const listed = listFeatures(design, round);
+  const features = (listed.length > 0 ? listed : listPromptFeatures(prompt))
     .slice(0, maxFeatures)
     .map((text) => text.replace(/^(?:\S+ ){1,2}(?:can|(?:should|must) be able to) |\.$/gi, ""))
     .map((text) => ({ id: `feature-${checksum(text)}`, text }));
@@ -70,23 +93,20 @@ function featureJourneys(design: Design, round: Round, prompt = ""): readonly Jo
     ({ id, text }) => ({ id, asks: capitalize(text).slice(0, limits.labelLength), unit: "per second" }) as const,
   );
   const rates = readEstimates(design, wanted);
-  return wanted.map(
-    ({ id, asks: name }) =>
+  const names = wanted.map(({ asks }) => asks);
+  return wanted.map(({ id, asks: name }) => {
+    const facts = readPrompt(prompt, name, names);
+    return (
       [...design.journeys.values()].find((journey) => journey.id === id || journey.name === name) ?? {
+        ...facts,
         id,
         name,
         source: clientOf(design).id,
         operation: readVerb.test(name) ? "read" : "write",
-        ratePerSecond:
-          rates.get(id) ??
-          findPromptRate(
-            prompt,
-            name,
-            wanted.map(({ asks }) => asks),
-          ) ??
-          suggestedRate,
-      },
-  );
+        ratePerSecond: rates.get(id) ?? facts.ratePerSecond ?? suggestedRate,
+      }
+    );
+  });
 }
 
 /**
@@ -132,11 +152,12 @@ export const withFeatureJourneys = (
   );
 
 /** Stores an answer. It replaces a rate that was typed for its client, and the features that were reworded or deleted. */
-export const setFeatureJourney: Command<{ readonly journey: Journey; readonly round: Round }> = (
-  design,
-  { journey, round },
-) => {
-  const current = featureJourneys(design, round);
+export const setFeatureJourney: Command<{
+  readonly journey: Journey;
+  readonly round: Round;
+  readonly prompt?: string;
+}> = (design, { journey, round, prompt }) => {
+  const current = featureJourneys(design, round, prompt);
   const outdated = [...design.journeys.values()].filter((other) =>
     other.id.startsWith("feature-") || isGeneral(other)
       ? !findById(current, other.id)

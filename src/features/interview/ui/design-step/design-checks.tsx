@@ -26,7 +26,7 @@ export function DesignChecks(): ReactElement {
   const awaitsJourneys =
     hasOwnJourneys(recording.question) &&
     design.edges.size > 0 &&
-    unansweredJourneys(design, round, recording.events).length > 0;
+    unansweredJourneys(design, round, recording.events, recording.question.asks).length > 0;
   const paths = usePaths();
   const pending = paths.filter(needsConfirmation);
   const isDrawing = round.phase === "draw";

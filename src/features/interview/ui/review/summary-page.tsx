@@ -26,7 +26,7 @@ export function SummaryPage({ summary, progress }: SummaryPageProps): ReactEleme
         <LevelCard {...summary} />
         <section className={styles["next"]} aria-label="Next steps">
           <h2>Next steps</h2>
-          {summary.nextSteps.length === 0 && <p>Compare your design with the reference, or try another question.</p>}
+          {summary.nextSteps.length === 0 && <p>Try another question.</p>}
           <ol>
             {summary.nextSteps.map(({ change, why, where, at }) => (
               <li key={change}>

@@ -9,7 +9,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { hasOwnJourneys } from "#src/features/interview/model/questions/question.ts";
-import { quoteNames } from "#src/features/interview/model/steps/features.ts";
+import { listFeatures, quoteNames } from "#src/features/interview/model/steps/features.ts";
 import {
   clientsOf,
   isGeneral,
@@ -43,7 +43,7 @@ function NextQuestion(): ReactElement | null {
       />
     );
   // Until the candidate draws, they can still list features.
-  if (isGeneral(journey) && design.edges.size === 0) return null;
+  if (listFeatures(design, round).length + design.edges.size === 0) return null;
   return (
     <JourneyQuestion
       key={`${journey.id} ${journey.source} ${journey.ratePerSecond}`}
@@ -60,7 +60,7 @@ function JourneyQuestion({
   readonly journey: Journey;
   readonly onAnswer: () => void;
 }): ReactElement {
-  const { log, round } = useInterview();
+  const { log, round, recording } = useInterview();
   const session = useSessionCommands();
   const design = useDesign();
   const clients = clientsOf(design).map(({ id }) => ({ value: id, label: nodeName(design, id) }));
@@ -77,7 +77,11 @@ function JourneyQuestion({
     if (!ratePerSecond) return;
     // A route that was confirmed for a read would keep sending writes to the cache.
     const kept = operation === journey.operation && source === journey.source ? journey : omit(journey, "route");
-    session.run("Set journey", setFeatureJourney, { journey: { ...kept, source, operation, ratePerSecond }, round });
+    session.run("Set journey", setFeatureJourney, {
+      journey: { ...kept, source, operation, ratePerSecond },
+      round,
+      prompt: recording.question.asks,
+    });
     say(
       `${operation}s at a peak of ${formatRateOf(ratePerSecond)}${clients.length > 1 ? ` from ${nodeName(design, source)}` : ""}`,
     );
