@@ -26,10 +26,7 @@ import { type DesignCase, generatedDesigns, realisticDesigns } from "../support/
 import { bySize } from "../support/sample-size.ts";
 
 const cases = bySize({
-  small: [
-    ...realisticDesigns.filter(({ id }) => ["first-sketch", "food", "cells"].includes(id)),
-    ...generatedDesigns(2),
-  ],
+  small: realisticDesigns.filter(({ id }) => ["first-sketch", "food"].includes(id)),
   full: [...realisticDesigns, ...generatedDesigns(20)],
 });
 

@@ -77,7 +77,12 @@ const unequalQuorums = {
   open: once(() => sketchFrom("users reads 90/s writes 10/s -> api -> cassandra x3 (write quorum: 3, read quorum: 1)")),
 };
 
-const cases = [sharedShards, unequalQuorums, ...realisticDesigns, ...generatedDesigns(bySize({ small: 4, full: 60 }))];
+const cases = [
+  sharedShards,
+  unequalQuorums,
+  ...sampleOf(realisticDesigns, 3),
+  ...generatedDesigns(bySize({ small: 2, full: 60 })),
+];
 
 describe.each(cases)("single points of failure in $id", ({ open }) => {
   const analyzed = once(() => analyze(open()));

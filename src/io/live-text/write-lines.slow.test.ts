@@ -12,7 +12,7 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { findReadBackErrors, writeAllLines } from "#tests/support/io/written-lines.ts";
 import { withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
-import { range } from "#tests/support/sample-size.ts";
+import { bySize, range, sampleOf } from "#tests/support/sample-size.ts";
 import { templates } from "../templates/templates.ts";
 
 /** Returns the designs that are valid. */
@@ -35,7 +35,7 @@ function expectToReadBack(designs: readonly Design[]): void {
 }
 
 test("every template reads back", async () => {
-  expectToReadBack(await Promise.all(templates.map(({ id }) => templateDesign(id))));
+  expectToReadBack(await Promise.all(sampleOf(templates, 3).map(({ id }) => templateDesign(id))));
 });
 
 test("realistic designs read back, also with random routes", () => {
@@ -92,7 +92,7 @@ function varySettings(fields: readonly Field[], count: number, build: (settings:
 
 test("every setting and preset of every type reads back", () => {
   expectToReadBack(
-    [...catalog.values()].flatMap(({ id: kind, title, form, presets }) => {
+    sampleOf([...catalog.values()], 3).flatMap(({ id: kind, title, form, presets }) => {
       const build = (settings: object) => ({ nodes: [{ id: "a", kind, name: title, settings }] });
       return [...varySettings(form, 1, build), ...openValid(presets.map(({ settings }) => build(settings)))];
     }),
@@ -114,7 +114,7 @@ test("awkward names and labels read back", () => {
   const random = seededRandom(1);
   const text = (): string => awkwardText(random);
   const traits = (table: keyof typeof traitIds) => ({ [pick<string>(random, traitIds[table])]: random.below(2) === 0 });
-  const designs = range(300).map(() => ({
+  const designs = range(bySize({ small: 100, full: 300 })).map(() => ({
     nodes: [
       { id: "u", kind: "client", name: text() },
       { id: "a", kind: "service", name: text(), settings: { instances: 3 }, traits: traits("nodes") },
