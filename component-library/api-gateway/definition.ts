@@ -3,7 +3,7 @@ import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.t
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { frameworks } from "#src/core/component-api/deployment/frameworks.ts";
 import { rejoinMsOf } from "#src/core/component-api/health-checks.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { nginxUpstream, proxyDetectionMs, upstreamHint } from "#src/core/component-api/upstream-settings.ts";
@@ -29,7 +29,6 @@ export default defineKind({
   role: "router",
   summary: "Authenticates each request and routes it to the service for its journey.",
   keywords: ["gateway", "ingress", "bff", "aws api gateway", "transformation", "entry", "graphql", "gw"],
-  version: 1,
   settings,
   derive: deriveAmazonApiGateway,
   managedService: amazonApiGatewayOf,
@@ -50,7 +49,6 @@ export default defineKind({
     return context.serve(routeUnlessRejected(context, unauthorizedRatio, fanOut), 1, workFactor);
   },
   edges: (config) => ({
-    incomingMode: "synchronous",
     admission: "asks",
     quotaPolicy: config.limiterPolicy,
     ...(config.passesTo !== "one" && { callsAllTargets: true }),
@@ -85,24 +83,22 @@ export default defineKind({
       { billing: "requests", concurrency: 20, capacityPerSecond: 1000, latencyMs: 20, promisedAvailability: 0.9995 },
       estimate("About 1,000 req/s per unit in the basic tiers, as commonly measured. The vendor doesn't guarantee this rate.")),
     preset("spring-cloud-gateway", "Spring Cloud Gateway, 4 cores",
-      { concurrency: 4, capacityPerSecond: 8000, latencyMs: 1, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1 },
+      { concurrency: 4, capacityPerSecond: 8000, latencyMs: 1, ...automaticRestart },
       estimate("2,000 req/s per core: a JVM event loop is slower than a proxy written in C.")),
     preset("nginx-ingress", "NGINX ingress, 4 cores",
-      { instances: 2, concurrency: 4, capacityPerSecond: 40_000, latencyMs: 0.3, ...nginxRetries(2), mtbfHours: 4380,
-        mttrMinutes: 5, commonCauseShare: 0.1 },
+      { instances: 2, concurrency: 4, capacityPerSecond: 40_000, latencyMs: 0.3, ...nginxRetries(2),
+        ...automaticRestart },
       estimate("10,000 req/s per core with ingress rules, compared with 15,000 for a plain TLS proxy. qingwave/ingress-nginx-benchmark reaches 5,800 per 2.1 GHz hardware thread. ingress-nginx defaults to 3 tries.")),
     preset("tyk", "Tyk, 4 cores",
-      { concurrency: 4, capacityPerSecond: 10_000, latencyMs: 1, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 },
+      { concurrency: 4, capacityPerSecond: 10_000, latencyMs: 1, ...automaticRestart },
       estimate("2,500 req/s per core, typical of Go gateways with API keys and rate limits.")),
     preset("gateway-with-payload-transformation", "Gateway with payload transformation, 4 cores",
-      { concurrency: 4, capacityPerSecond: 8000, latencyMs: 1, transformationMs: 1.5, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 },
+      { concurrency: 4, capacityPerSecond: 8000, latencyMs: 1, transformationMs: 1.5, ...automaticRestart },
       estimate("2,000 req/s per core without transformation. Parsing and rewriting a body adds 1.5 ms."),
       { formerTitles: ["Gateway that transforms messages, 4 cores"] }),
     preset("gateway-with-token-verification", "Gateway with token verification, 4 cores",
       { concurrency: 4, capacityPerSecond: 8000, latencyMs: 1, authenticationMs: 0.1, unauthorizedRatio: 0.02,
-        mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1 },
+        ...automaticRestart },
       estimate("2,000 req/s per core without verification. A signature check adds 0.1 ms, and 2% of requests have no valid token."),
       { formerTitles: ["Gateway that checks signed tokens, 4 cores"] }),
     preset("kong", "Kong, 4 cores",

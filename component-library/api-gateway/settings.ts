@@ -7,7 +7,7 @@ import { managedField, managedServiceSetting } from "#src/core/component-api/man
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { upstreamSettings } from "#src/core/component-api/upstream-settings.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, choice, estimate, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 
 export const apiTypes = [
   { value: "rest", title: "REST API" },
@@ -43,7 +43,6 @@ export const settings = v.intersect([
         { value: "in-order", title: "All targets in order" },
       ],
       help: "With all targets, the gateway aggregates the responses of every target on the journey and fails if any of them fails.",
-      source: byDefinition,
       group: "Routing",
     }),
     policy: routingPolicy("random", "instances"),
@@ -59,10 +58,8 @@ export const settings = v.intersect([
     }),
     unauthorizedRatio: quantity({
       title: "Unauthorized requests",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of requests that fail the credential or permission check. Use 0 if the journeys include only legitimate traffic.",
       source: byDefinition,
       group: "Request processing",

@@ -16,22 +16,19 @@ const settings = v.intersect([
     concurrency: 8,
     capacityPerSecond: 1000,
     latencyMs: 10,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate(
         "1,000 token validations per second on eight cores. With a 100 ms password hash, the same cores handle 80 logins/s.",
       ),
       latency: estimate("10 ms to look up a session and sign or verify a token."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   rateLimitSettings,
   callPriceSettings,
   minInstancesSetting,
 ]);
+
+const hostedSpeed = { concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150 };
 
 export default defineKind({
   id: "authentication-service",
@@ -55,7 +52,6 @@ export default defineKind({
     "iam",
     "authorization",
   ],
-  version: 1,
   settings,
   cost: (config, use) =>
     config.billing === "machines" && config.pricePerCall === null
@@ -65,7 +61,7 @@ export default defineKind({
           explanation: "A hosted identity provider bills by use. Set its price per call or its monthly cost.",
         },
   serving: servingOf,
-  edges: () => ({ incomingMode: "synchronous", admission: "answers" }),
+  edges: () => ({ admission: "answers" }),
   visit: serveThenCall,
   rateLimit: rateLimitOf,
   reliability: (config) =>
@@ -90,24 +86,24 @@ export default defineKind({
       estimate("A deliberately slow password hash uses one of 8 cores for 100 ms per login."),
       { formerTitles: ["Logins with a password hash of 100 ms, 8 cores"] }),
     preset("amazon-cognito-default-quota", "Amazon Cognito, default quota",
-      { productId: "amazon-cognito", concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150,
+      { productId: "amazon-cognito", ...hostedSpeed,
         rateLimitPerSecond: 120, burst: 120, promisedAvailability: 0.999 },
       published("Amazon Cognito quota: 120 sign-ins/s per account per region. The 150 ms latency is an estimate.", "vendor", "2026-12")),
     preset("auth0", "Auth0",
-      { concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150, rateLimitPerSecond: 100, burst: 100,
+      { ...hostedSpeed, rateLimitPerSecond: 100, burst: 100,
         promisedAvailability: 0.9999 },
       estimate("100 req/s, as in the larger plans. Limits vary by plan and endpoint.")),
     preset("okta", "Okta",
-      { concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150, rateLimitPerSecond: 100, burst: 100,
+      { ...hostedSpeed, rateLimitPerSecond: 100, burst: 100,
         promisedAvailability: 0.9999 }, estimate("100 req/s. Limits vary by endpoint and license.")),
     preset("microsoft-entra-id", "Microsoft Entra ID",
-      { concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150, promisedAvailability: 0.9999 },
+      { ...hostedSpeed, promisedAvailability: 0.9999 },
       estimate("The provider manages capacity. A call over the internet takes 150 ms.")),
     preset("ldap-directory", "LDAP directory",
       { concurrency: 16, capacityPerSecond: 5000, latencyMs: 4, mttrMinutes: 60, commonCauseShare: 0.1 },
       estimate("5,000 indexed in-memory lookups per second.")),
     preset("firebase-authentication", "Firebase Authentication",
-      { concurrency: 1000, capacityPerSecond: 10_000, latencyMs: 150, promisedAvailability: 0.9995 },
+      { ...hostedSpeed, promisedAvailability: 0.9995 },
       estimate("The provider manages capacity. A call over the internet takes 150 ms.")),
     preset("amazon-cognito-billed-by-use", "Amazon Cognito, billed by use",
       { productId: "amazon-cognito", rateLimitPerSecond: 120, burst: 120, billing: "requests",

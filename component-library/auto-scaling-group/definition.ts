@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { frameworks } from "#src/core/component-api/deployment/frameworks.ts";
 import { scalingServerOf } from "#src/core/component-api/local-files.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
@@ -28,14 +28,12 @@ export default defineKind({
     "ecs service",
     "elastic",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: scalingServerOf,
   visit: serveThenCall,
 
-  reliability: (config) =>
-    parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
+  reliability: restartReliability,
   caption: ({ instances, minInstances, maxInstances }) => formatInstanceRange(minInstances ?? instances, maxInstances),
   products: frameworks,
   // biome-ignore format: a table

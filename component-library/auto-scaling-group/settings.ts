@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { autoscalingSettings, checkInstanceRange } from "#src/core/component-api/autoscaling.ts";
 import { localFileSettings } from "#src/core/component-api/local-files.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { durationRange, estimate, positiveCount, published, quantity } from "#src/core/design/setting-builders.ts";
 
 const group = "Autoscaling";
 
@@ -26,11 +26,9 @@ export const settings = v.intersect([
       ...autoscalingSettings.entries,
       maxInstances: quantity({
         title: "Max instances",
-        unit: "count",
+        ...positiveCount,
         default: 10,
-        minimum: 1,
         maximum: 100_000,
-        integer: true,
         help: "The group scales out with the load, up to this number of instances.",
         source: estimate("10 is a placeholder. Set your own limit."),
         group,
@@ -47,10 +45,8 @@ export const settings = v.intersect([
       }),
       metricWindowMs: quantity({
         title: "Scaling delay",
-        unit: "ms",
+        ...durationRange,
         default: 180_000,
-        minimum: 0,
-        maximum: 1e9,
         help: "The metric window plus the autoscaler's evaluation period. A longer delay builds a larger backlog during a spike.",
         source: published("AWS target tracking alarms evaluate three 1-minute data points.", "vendor", "2026-12"),
         group,
@@ -58,10 +54,8 @@ export const settings = v.intersect([
       }),
       startUpMs: quantity({
         title: "Instance startup time",
-        unit: "ms",
+        ...durationRange,
         default: 120_000,
-        minimum: 0,
-        maximum: 1e9,
         help: "Time from the scaling decision until a new instance serves requests, including provisioning, boot, and warm-up.",
         source: estimate(
           "Two minutes to provision a machine, boot its image, and start the application. AWS suggests up to 300 s of warm-up.",

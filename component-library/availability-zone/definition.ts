@@ -28,14 +28,11 @@ export default defineKind({
   wash: 2,
   summary: "One or more data centers in a region that fail together.",
   keywords: ["az", "zone", "data center", "data centre", "rack", "fault domain", "uptime institute"],
-  version: 1,
   settings,
   cost: () =>
     noCost(
       "A zone is free. Its components are billed individually, and cross-zone traffic is billed on the connections.",
     ),
-  serving: null,
-  visit: null,
   reliability: (config) => ({
     mtbfHours: config.mtbfHours,
     mttrMinutes: config.mttrMinutes,

@@ -29,17 +29,13 @@ export default defineKind({
     "iscsi",
     "ceph rbd",
   ],
-  version: 1,
   settings,
   cost: (_config, { storedBytes }) => ({
     uses: [storageOf("block-storage", storedBytes)],
     explanation: "A volume is billed by size.",
   }),
   serving: applyThroughputLimit,
-  visit: (context) => {
-    const { replication, writeWork } = context.settings;
-    return serveAndReplicate(context, replication === "synchronous", writeWork);
-  },
+  visit: serveAndReplicate,
   data: (config) => storageSpecOf(config, 1, null),
   reliability: (config) => ({
     ...parallelReliability(config, "Amazon EBS volumes have an annual failure rate of 0.1% to 0.2%."),

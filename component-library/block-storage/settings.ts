@@ -46,7 +46,6 @@ export const settings = v.intersect([
       minimum: 1,
       maximum: 1e15,
       help: "Bytes per second per volume, for reads and writes combined. If empty, only the IOPS limit applies.",
-      source: byDefinition,
       group: "Capacity",
     }),
     operationBytes: quantity({

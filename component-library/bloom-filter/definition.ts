@@ -26,7 +26,6 @@ export default defineKind({
     "cache penetration",
     "guava",
   ],
-  version: 1,
   settings,
   cost: () => noCost("A Bloom filter runs in its caller's memory, so it has no separate cost."),
   serving: servingOf,

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { defined, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { defined, estimate, positiveCount, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({
@@ -29,11 +29,9 @@ export const settings = v.intersect([
     }),
     bits: quantity({
       title: "Bits",
-      unit: "count",
+      ...positiveCount,
       default: 10_000_000,
-      minimum: 1,
       maximum: 1e18,
-      integer: true,
       help: "Size of the bit array, at 8 bits per byte. 10 bits per element gives 0.8% false positives.",
       source: {
         text: "10 bits for each of 1 million elements, a common choice that RocksDB also uses.",
@@ -44,21 +42,17 @@ export const settings = v.intersect([
     }),
     hashes: quantity({
       title: "Hash functions",
-      unit: "count",
+      ...positiveCount,
       default: 7,
-      minimum: 1,
       maximum: 100,
-      integer: true,
       help: "Number of bits set or checked per key. The optimum is 0.69 times the bits per element.",
       source: defined("(m/n)·ln 2 = 6.9 for 10 bits per element."),
       group: "Filter",
     }),
     presentRatio: quantity({
       title: "Reads of existing keys",
-      unit: "ratio",
+      ...ratioRange,
       default: 0.5,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of reads for keys that are in the filter. These reads are always forwarded, and others only on a false positive.",
       source: estimate("50% is a placeholder. Set your own percentage."),
       group: "Filter",

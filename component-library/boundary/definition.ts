@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
-import { byDefinition, optionalQuantity, text } from "#src/core/design/setting-builders.ts";
+import { optionalQuantity, positiveCount, text } from "#src/core/design/setting-builders.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
 const settings = v.object({
@@ -10,17 +10,13 @@ const settings = v.object({
     title: "Purpose",
     default: "",
     help: "The reason that these components are grouped.",
-    source: byDefinition,
     group: "Boundary",
   }),
   cores: optionalQuantity({
     title: "Shared CPU cores",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 10_000,
-    integer: true,
     help: "Models the boundary as one machine: all instances inside compete for these cores, based on their vCPUs. If empty, each instance has a dedicated machine.",
-    source: byDefinition,
     group: "Boundary",
   }),
   ...optionalOutageSettings("boundary"),
@@ -34,11 +30,8 @@ export default defineKind({
   wash: 1,
   summary: "Groups related components, such as those of one team, system, or domain.",
   keywords: ["group", "system", "domain", "bounded context", "team", "frame", "cluster"],
-  version: 1,
   settings,
   cost: () => noCost("A boundary only groups components, so it has no cost."),
-  serving: null,
-  visit: null,
   reliability: groupReliability,
   cores: ({ cores }) => cores,
   caption: ({ purpose, cores }) => {

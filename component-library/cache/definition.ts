@@ -46,7 +46,6 @@ export default defineKind({
     "replicated cache",
     "sharded cache",
   ],
-  version: 1,
   settings,
   cost: managedCacheCost,
   serving: servingOf,
@@ -59,7 +58,6 @@ export default defineKind({
       flushMs: config.strategy === "write-behind" ? config.flushMs : null,
     }),
   edges: ({ strategy, servesStaleOnFailure }) => ({
-    incomingMode: "synchronous",
     cacheAside: isCacheAside(strategy),
     writes: writeModeByStrategy[strategy],
     admission: "counts",

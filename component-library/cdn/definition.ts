@@ -13,7 +13,7 @@ import { preset } from "#src/core/component-api/preset.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { choice, defined, estimate, published } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   servingSettings({
@@ -36,15 +36,9 @@ const settings = v.intersect([
     hitRatio: 0.9,
     memoryBytes: 1_000_000_000_000,
     objectBytes: 100_000,
-    skew: 0.8,
     sources: {
       hitRatio: estimate("90% for static files. Video on demand and personalized pages have lower hit ratios."),
       memory: estimate("1 TB of storage per customer across all edge locations."),
-      skew: published(
-        "Web requests follow Zipf's law, with exponents of 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
-        "secondary",
-        "1999",
-      ),
     },
   }),
   v.object({
@@ -56,7 +50,6 @@ const settings = v.intersect([
         { value: "push", title: "Push: preloaded" },
       ],
       help: "With pull, a miss fetches from the origin. With push, you preload all content, so every read is a hit and the hit ratio setting is ignored.",
-      source: byDefinition,
       group: "Cached content",
     }),
   }),
@@ -87,7 +80,6 @@ export default defineKind({
   role: "cache",
   summary: "Serves content from edge locations near the client and fetches misses from the origin.",
   keywords: ["content delivery network", "edge", "bunny", "pull cdn", "push cdn", "static files", "video"],
-  version: 1,
   settings,
   cost: ({ vendor }, { reads, writes }) => ({
     uses: requestUses(vendor, reads + writes),

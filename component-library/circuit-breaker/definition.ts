@@ -11,7 +11,7 @@ import {
 } from "#src/core/component-api/health-checks.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { breakerOf, breakerSettings } from "#src/core/design/circuit-breaker.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -21,16 +21,11 @@ const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 100000,
     latencyMs: 0.05,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate(
         "100,000 calls/s, well above the host proxy's capacity. Each call only updates and compares a counter.",
       ),
       latency: estimate("0.05 ms. An in-process circuit breaker is faster."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   v.object({ ...breakerSettings, ...healthCheckSettings(kubernetesProbes) }),
@@ -44,17 +39,15 @@ export default defineKind({
   role: "router",
   summary: "Forwards calls, and fails fast while the error rate is too high.",
   keywords: ["polly", "sentinel", "outlier detection", "fail fast", "bulkhead", "fault tolerance"],
-  version: 1,
   settings,
   cost: () => noCost("A circuit breaker runs inside its callers, so it has no separate cost."),
   serving: servingOf,
   visit: (context) => serveThenRoute(context, "by-journey"),
-  edges: (config) => ({ incomingMode: "synchronous", outgoingBreaker: breakerOf(config) }),
+  edges: (config) => ({ outgoingBreaker: breakerOf(config) }),
   routing: () => "random",
   detectionMs: detectionMsOf,
   returnMs: rejoinMsOf,
-  reliability: (config) =>
-    parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
+  reliability: restartReliability,
   caption: ({ instances, failureRatio, failuresInRow }) =>
     joinClauses(
       instances > 1 && formatUnits(instances, "instance"),

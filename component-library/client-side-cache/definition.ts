@@ -1,12 +1,18 @@
 import * as v from "valibot";
-import { contentOf, contentSettings, hitRatioOf, readThroughEdges } from "#src/core/component-api/cached-content.ts";
+import {
+  contentOf,
+  contentSettings,
+  hitRatioOf,
+  readThroughEdges,
+  serveFromCache,
+} from "#src/core/component-api/cached-content.ts";
 import { formatHitRate } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   servingSettings({
@@ -25,16 +31,10 @@ const settings = v.intersect([
     hitRatio: 0.4,
     memoryBytes: 50_000_000,
     objectBytes: 50_000,
-    skew: 0.8,
     isPerClient: true,
     sources: {
       hitRatio: estimate("40% of page resources. The hit ratio is higher for returning users and zero for new users."),
       memory: estimate("50 MB per site. Browsers give each site a quota based on free disk space."),
-      skew: published(
-        "Web requests follow Zipf's law, with exponents of 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
-        "secondary",
-        "1999",
-      ),
     },
   }),
 ]);
@@ -58,12 +58,11 @@ export default defineKind({
     "in-process",
     "etag",
   ],
-  version: 1,
   settings,
   cost: () => noCost("A client-side cache runs on users' devices, so it has no cost.", "outside"),
   serving: servingOf,
   /** Misses and all writes go to the origin. */
-  visit: (context) => serveOrFetch(context, context.hitRatio ?? hitRatioOf(context.settings)),
+  visit: serveFromCache,
   hitRatio: hitRatioOf,
   // The hit ratio is computed for one client and applies to all clients, regardless of the design's traffic.
   content: (config) => contentOf({ ...config, hitRatio: hitRatioOf(config) }),

@@ -3,17 +3,15 @@ import { joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { byDefinition, defined, estimate, quantity, toggle } from "#src/core/design/setting-builders.ts";
+import { byDefinition, defined, durationRange, estimate, quantity, toggle } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 
 /** Request rates and SLOs are set on journeys, not on the client. */
 const settings = v.object({
   accessMs: quantity({
     title: "Last-mile latency",
-    unit: "ms",
+    ...durationRange,
     default: 0,
-    minimum: 0,
-    maximum: 1e9,
     help: "Round-trip time between the device and its ISP, added once per request. Use 0 if the outgoing connections already include it.",
     source: byDefinition,
     group: "Device",
@@ -22,7 +20,6 @@ const settings = v.object({
     title: "Internal client",
     default: false,
     help: "Turn on for callers in your own network, such as other services. Their responses aren't billed as internet egress.",
-    source: byDefinition,
     group: "Device",
     advanced: true,
   }),
@@ -58,13 +55,11 @@ export default defineKind({
     "player",
     "phone",
   ],
-  version: 1,
   settings,
   cost: ({ internal }) =>
     internal
       ? noCost("Internal clients aren't part of this design's bill.")
       : noCost("Clients run on users' devices, so they have no cost.", "outside"),
-  serving: null,
   /** A client does no processing. It only adds access latency and makes its calls. */
   visit: (context) => {
     const { accessMs } = context.settings;

@@ -1,11 +1,10 @@
 import * as v from "valibot";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import { etcdFailover, leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
+import { majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
@@ -26,15 +25,8 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
-    ...failoverSettings({
-      failureDetectionMs: 1000,
-      promotionMs: 500,
-      sources: {
-        detection: published("etcd starts a leader election after 1 s without a heartbeat.", "vendor", "2026-12"),
-        promotion: estimate("An election takes 0.5 s on average."),
-      },
-    }),
+    members: membersSetting,
+    ...etcdFailover,
   }),
 ]);
 
@@ -45,16 +37,12 @@ export default defineKind({
   role: "server",
   summary: "Stores settings and feature flags that services read at startup and watch for changes.",
   keywords: ["config", "configuration", "feature flags", "etcd", "consul kv", "zookeeper", "apollo config", "settings"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: serveThenCall,
   quorum: ({ members }) => majorityOf(members),
-  failover: (config) => failoverOf(config, leaderStandbyCount(config)),
-  reliability: (config) =>
-    majorityReliability(config, "Estimate: each member crashes twice a year, and a majority must be up."),
-  caption: ({ members }) => formatUnits(members, "member"),
+  ...leaderElection,
   // biome-ignore format: a table
   presets: [
     preset("etcd", "etcd, 3 members", {}, defined("Uses the default settings.")),

@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { product } from "#src/core/component-api/deployment/product.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { rules } from "./rules.ts";
 import { settings } from "./settings.ts";
@@ -20,7 +20,6 @@ export default defineKind({
   balancesTargets: true,
   summary: "Shares a few database connections among many clients.",
   keywords: ["connection pool", "too many connections", "multiplexing", "transaction pooling", "session pooling"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
@@ -28,11 +27,9 @@ export default defineKind({
   visit: (context) => serveThenRoute(context, "hash"),
   routing: () => "hash",
   edges: ({ poolMode, poolSize, maxClientConnections, waitTimeoutMs }) => ({
-    incomingMode: "synchronous",
     pooling: { poolMode, poolSize, maxClientConnections, waitTimeoutMs },
   }),
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   rules,
   caption: ({ instances, poolMode, poolSize }) =>
     joinClauses(formatUnits(instances, "instance"), poolSize !== null && `pool of ${poolSize}`, `${poolMode} mode`),

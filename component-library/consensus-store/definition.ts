@@ -1,11 +1,10 @@
 import * as v from "valibot";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import { leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
+import { failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
@@ -28,7 +27,7 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
+    members: membersSetting,
     ...failoverSettings({
       failureDetectionMs: 1000,
       promotionMs: 500,
@@ -59,17 +58,13 @@ export default defineKind({
     "coordination",
     "quorum",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: serveThenCall,
 
   quorum: ({ members }) => majorityOf(members),
-  failover: (config) => failoverOf(config, leaderStandbyCount(config)),
-  reliability: (config) =>
-    majorityReliability(config, "Estimate: each member crashes twice a year, and a majority must be up."),
-  caption: ({ members }) => formatUnits(members, "member"),
+  ...leaderElection,
   // biome-ignore format: a table
   presets: [
     preset("etcd-3-members", "etcd, 3 members", { productId: "etcd", members: 3 },

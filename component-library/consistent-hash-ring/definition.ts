@@ -15,7 +15,7 @@ import { servingOf, servingSettings } from "#src/core/component-api/serving-sett
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import {
   dispatchOf,
-  parallelReliability,
+  restartReliability,
   routingPolicy,
   serveThenRoute,
 } from "#src/core/component-api/visit-programs.ts";
@@ -26,14 +26,9 @@ const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 100_000,
     latencyMs: 0.05,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("25,000 req/s per core in a client library or thin proxy. A ring lookup takes microseconds."),
       latency: estimate("0.05 ms to hash the key, search the ring, and forward the request."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   v.object({ policy: routingPolicy("hash"), virtualNodes, ...healthCheckSettings(kubernetesProbes) }),
@@ -49,7 +44,6 @@ export default defineKind({
   balancesTargets: true,
   summary: "Maps keys to nodes so that adding a node moves only the keys that it will own.",
   keywords: ["hashing", "ring", "dht", "partitioning", "ketama", "dynamo", "placement"],
-  version: 1,
   settings,
   cost: () => noCost("A hash ring runs inside its callers, so it has no separate cost."),
   serving: servingOf,
@@ -60,8 +54,7 @@ export default defineKind({
   hashedKeys: (config) => (config.policy === "hash" ? keySpreadOf(config, config.virtualNodes) : null),
   detectionMs: detectionMsOf,
   returnMs: rejoinMsOf,
-  reliability: (config) =>
-    parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
+  reliability: restartReliability,
   caption: ({ instances, virtualNodes }) =>
     joinClauses(instances > 1 && formatUnits(instances, "instance"), formatUnits(virtualNodes, "virtual node")),
   // biome-ignore format: a table

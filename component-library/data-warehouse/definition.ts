@@ -9,11 +9,11 @@ import {
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { product } from "#src/core/component-api/deployment/product.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { afterWrite, commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatBytes } from "#src/core/util/format.ts";
@@ -47,7 +47,6 @@ export default defineKind({
   role: "store",
   summary: "Runs analytical queries by scanning columnar data on many nodes in parallel.",
   keywords: ["olap", "analytics", "lakehouse", "column store", "business intelligence"],
-  version: 1,
   settings,
   cost: bulkStoreCost(cost),
   serving: addScanTime,
@@ -106,16 +105,14 @@ export default defineKind({
       estimate("Estimates, not one vendor's numbers: 1,500 ms per request, scales to 200 req/s, and a 99.9% SLA. A request is a dashboard query or one batch load. Set the bytes scanned to price queries.")),
     preset("real-time-olap", "Real-time OLAP (ClickHouse, Pinot), 3 nodes",
       { productId: "real-time-olap", billing: "machines",
-        instances: 3, latencyMs: 50, concurrency: 16, capacityPerSecond: 320, writeWork: 1, mtbfHours: 4380,
-        mttrMinutes: 60, commonCauseShare: 0.1 },
+        instances: 3, latencyMs: 50, concurrency: 16, capacityPerSecond: 320, writeWork: 1, ...manualRecovery },
       estimate("Estimate: each node takes 50 ms for a query that uses the sort key, or for one batch insert.")),
     preset("managed-real-time-olap", "Managed real-time OLAP",
       { latencyMs: 50, concurrency: 100, capacityPerSecond: 2000, writeWork: 1, promisedAvailability: 0.999 },
       estimate("Estimates, not one vendor's numbers: 50 ms per request, scales to 2,000 req/s, and a 99.9% SLA. A request is an indexed query or one batch insert.")),
     preset("sql-cluster", "SQL cluster (Hive, Trino), 3 nodes",
       { productId: "sql-cluster", billing: "machines",
-        instances: 3, latencyMs: 5000, concurrency: 20, capacityPerSecond: 4, writeWork: 0.2, mtbfHours: 4380,
-        mttrMinutes: 60, commonCauseShare: 0.1 },
+        instances: 3, latencyMs: 5000, concurrency: 20, capacityPerSecond: 4, writeWork: 0.2, ...manualRecovery },
       estimate("Estimate: each node runs 20 queries at 5 s each, and appends a batch in 1 s.")),
     preset("amazon-redshift-ra3", "Amazon Redshift, RA3 nodes",
       { hosting: "redshift", mtbfHours: 4380, commonCauseShare: 1 },
@@ -126,11 +123,10 @@ export default defineKind({
 
 /** If `scannedBytes` is set, a query runs on all nodes in parallel. A write goes to one node and is replicated. */
 export function visit(context: VisitContext<DataWarehouseSettings>): Program {
-  const { scannedBytes, instances, writeWork, replication } = context.settings;
+  const { scannedBytes, instances, writeWork } = context.settings;
   if (context.operation === "read") return context.serve(context.callsInOrder(), scannedBytes === null ? 1 : instances);
-  const after = context.sequence(context.callsInOrder(), context.replicate(replication === "synchronous"));
   // The service time includes a table scan. Writes don't scan, so remove that fraction of the work.
   const withoutScanMs = serviceTimeMs(context.settings);
   const nonScanFraction = withoutScanMs / (withoutScanMs + scanMs(context.settings));
-  return context.serve(after, 1, writeWork * nonScanFraction);
+  return context.serve(afterWrite(context), 1, writeWork * nonScanFraction);
 }

@@ -3,7 +3,7 @@ import { machineOrServiceSettings } from "#src/core/component-api/machine-settin
 import { replicationMode } from "#src/core/component-api/replication.ts";
 import { backupSettings, diskBytes, recordSettings } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import { estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["data", "machines"], {
@@ -31,7 +31,6 @@ export const settings = v.intersect([
       minimum: 1,
       maximum: 1e18,
       help: "Size of the columns that a query reads, after partition pruning. If set, each query runs on all instances and the scan adds to its duration. If empty, capacity alone determines the duration.",
-      source: byDefinition,
       group: "Scan",
     }),
     scanBytesPerSecond: quantity({

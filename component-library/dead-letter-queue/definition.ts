@@ -2,7 +2,8 @@ import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedQueueCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { messageLogOf } from "#src/core/component-api/delivery-guarantee.ts";
+import { automaticRestart, preset } from "#src/core/component-api/preset.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { acknowledgeThenDeliver, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
@@ -60,21 +61,13 @@ export default defineKind({
     "redrive",
     "error queue",
   ],
-  version: 1,
   settings,
   cost: (_config, use) => managedQueueCost(use),
   serving: servingOf,
   /** Acknowledges the message and delivers it to one consumer. */
   visit: (context) => acknowledgeThenDeliver(context, "one"),
   edges: () => ({ incomingMode: "asynchronous", incomingCondition: "fallback" }),
-  messageLog: ({ retentionHours }) => ({
-    partitionShares: null,
-    rebalancePauseMs: 0,
-    retentionMs: retentionHours * 3_600_000,
-    maxMessages: null,
-    visibilityTimeoutMs: null,
-    maxReceives: null,
-  }),
+  messageLog: messageLogOf,
   reliability: (config) =>
     parallelReliability(config, "The 99.9% SLA of a managed queue, modeled as one-hour outages.", 0.999),
   caption: ({ instances, retentionHours }) =>
@@ -87,14 +80,13 @@ export default defineKind({
     preset("amazon-sqs-dead-letter-queue", "Amazon SQS dead-letter queue", {},
       defined("Uses the default settings, which are based on Amazon SQS.")),
     preset("rabbitmq-dead-letter-exchange", "RabbitMQ dead-letter exchange",
-      { concurrency: 1, capacityPerSecond: 20_000, latencyMs: 2, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 }, estimate("20,000 messages/s, the same as a classic queue.")),
+      { concurrency: 1, capacityPerSecond: 20_000, latencyMs: 2, ...automaticRestart },
+      estimate("20,000 messages/s, the same as a classic queue.")),
     preset("azure-service-bus-dead-letter-queue", "Azure Service Bus dead-letter queue",
       { concurrency: 20, capacityPerSecond: 1000, latencyMs: 20 },
       estimate("1,000 messages/s at 20 ms, the same as one messaging unit.")),
     preset("kafka-dead-letter-topic", "Kafka dead-letter topic",
-      { concurrency: 8, capacityPerSecond: 100_000, latencyMs: 2, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1, retentionHours: 168 },
+      { concurrency: 8, capacityPerSecond: 100_000, latencyMs: 2, ...automaticRestart, retentionHours: 168 },
       estimate("A Kafka topic on one broker, with one week of retention.")),
     preset("google-pub-sub-dead-letter-topic", "Google Pub/Sub dead-letter topic",
       { latencyMs: 20, retentionHours: 168, promisedAvailability: 0.9995 },

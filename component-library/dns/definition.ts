@@ -4,11 +4,16 @@ import { capacityOf, machineCost, requestsOf } from "#src/core/component-api/cos
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import type { EdgeHints } from "#src/core/component-api/kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { upstreamHint, upstreamSettings } from "#src/core/component-api/upstream-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { dispatchOf, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
+import {
+  dispatchOf,
+  parallelReliability,
+  serveThenRoute,
+  withProbability,
+} from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -18,13 +23,7 @@ import { type DnsSettings, settings } from "./settings.ts";
 export function visit(context: VisitContext<DnsSettings>): Program {
   const { cachedRatio, policy } = context.settings;
   if (cachedRatio === 0) return serveThenRoute(context, policy);
-  const lookup: Program = {
-    op: "choice",
-    options: [
-      { probability: cachedRatio, step: context.nothing() },
-      { probability: 1 - cachedRatio, step: context.serve() },
-    ],
-  };
+  const lookup = withProbability(cachedRatio, context.nothing(), context.serve());
   return context.sequence(lookup, context.routeToOne(policy));
 }
 
@@ -37,11 +36,11 @@ function edges({
   failedChecks,
   passedChecks,
   recordTtlMs,
-}: DnsSettings): EdgeHints {
+}: DnsSettings): Partial<EdgeHints> {
   // Resolvers cache the old record, so the TTL lengthens the time to detect a failure.
   const intervalMs = healthCheckIntervalMs + (recordTtlMs ?? 0) / failedChecks;
   const checks = { healthCheck, healthCheckIntervalMs: intervalMs, failedChecks, passedChecks, failOpenThreshold: 0 };
-  return { incomingMode: "synchronous", ...upstreamHint({ ...plainProxy, ...checks }) };
+  return upstreamHint({ ...plainProxy, ...checks });
 }
 
 export default defineKind({
@@ -62,7 +61,6 @@ export default defineKind({
     "global load balancer",
     "anycast",
   ],
-  version: 1,
   settings,
   cost: (config, use) => {
     if (config.billing === "machines") return { ...machineCost(config, use), location: "outside" };
@@ -102,14 +100,14 @@ export default defineKind({
       { healthCheckIntervalMs: 30_000, failedChecks: 4, recordTtlMs: 60_000 },
       estimate("Health checks every 30 s, a threshold of 4 consecutive failures (unverified), and a one-minute TTL.")),
     preset("coredns-in-a-cluster", "CoreDNS in a cluster",
-      { billing: "machines", instances: 2, concurrency: 1, capacityPerSecond: 20_000, latencyMs: 0.5, mtbfHours: 4380,
-        mttrMinutes: 5, commonCauseShare: 0.1 }, estimate("20,000 in-memory lookups per second on one core.")),
+      { billing: "machines", instances: 2, concurrency: 1, capacityPerSecond: 20_000, latencyMs: 0.5,
+        ...automaticRestart },
+      estimate("20,000 in-memory lookups per second on one core.")),
     preset("managed-dns-95-cached-by-resolvers", "Managed DNS, 95% cached by resolvers", { cachedRatio: 0.95 },
       estimate("A 95% hit ratio, for a one-hour TTL and resolvers with many clients."),
       { formerTitles: ["Managed DNS, resolvers keep 95 % of answers"] }),
     preset("self-hosted-name-server", "Self-hosted name server, 1 core",
-      { billing: "machines", concurrency: 1, capacityPerSecond: 20_000, latencyMs: 0.5, mtbfHours: 4380,
-        mttrMinutes: 60, commonCauseShare: 0.1 },
+      { billing: "machines", concurrency: 1, capacityPerSecond: 20_000, latencyMs: 0.5, ...manualRecovery },
       estimate("20,000 in-memory lookups per second on one core. A manual restart takes an hour."),
       { formerTitles: ["Own name server, 1 core"] }),
     preset("managed-dns-anycast", "Managed DNS, anycast",

@@ -11,6 +11,7 @@ import {
   estimate,
   optionalQuantity,
   published,
+  ratioRange,
 } from "#src/core/design/setting-builders.ts";
 import { hitRatioFromResidence } from "#src/core/engine/caching/residence-time.ts";
 
@@ -19,10 +20,8 @@ const group = "Routing";
 const entries = v.object({
   cachedRatio: derivedQuantity({
     title: "Resolver cache hit ratio",
-    unit: "ratio",
+    ...ratioRange,
     typicalValue: 0,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of lookups served from a resolver's cache, which skip the name server. With 0, every request does a lookup. If empty, it's computed from the record TTL and the rate per resolver.",
     source: byDefinition,
     group,
@@ -33,7 +32,6 @@ const entries = v.object({
     minimum: 0,
     maximum: 1e12,
     help: "Time that resolvers cache a record. Together with the rate per resolver, it determines the resolver cache hit ratio.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -43,7 +41,6 @@ const entries = v.object({
     minimum: 0,
     maximum: 1e9,
     help: "Requests per second for this name from the clients of one resolver.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -93,7 +90,6 @@ export const settings = v.intersect([
         { value: "end-to-end", title: "End-to-end request" },
       ],
       help: "An end-to-end request also fails if a service or database behind the target is down, so traffic moves to another copy. If no target is healthy, all of them get traffic.",
-      source: byDefinition,
       group: "Failure",
     }),
     ...healthCheckSettings({

@@ -9,12 +9,12 @@ import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import {
   electionFailover,
-  failoverOf,
   quorumOf,
   quorumSettings,
   replicationWithStandbys,
   standbyReliability,
   standbys,
+  storeFailover,
 } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOfShards, shardingSettings } from "#src/core/component-api/sharding.ts";
@@ -27,7 +27,7 @@ import {
   storageSpecOf,
 } from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, estimate, positiveCount, published, quantity } from "#src/core/design/setting-builders.ts";
 import { cosmosDbOf, cosmosDbSettings, deriveCosmosDb } from "./cosmos-db.ts";
 
 const settings = v.intersect([
@@ -51,11 +51,9 @@ const settings = v.intersect([
     ),
     shardsAsked: quantity({
       title: "Shards per query",
-      unit: "count",
+      ...positiveCount,
       default: 1,
-      minimum: 1,
       maximum: 1000,
-      integer: true,
       help: "Number of shards that a read without the shard key queries in parallel, up to the instance count. The slowest shard determines latency. Use 1 if every read has the shard key.",
       source: byDefinition,
       group: "Routing",
@@ -78,7 +76,6 @@ export default defineKind({
   role: "store",
   summary: "Stores documents and looks them up by key or indexed field.",
   keywords: ["nosql", "json", "bson", "documentdb", "document database"],
-  version: 1,
   settings,
   derive: deriveCosmosDb,
   managedService: cosmosDbOf,
@@ -86,14 +83,14 @@ export default defineKind({
   serving: servingOfShards,
   /** A read goes to one shard, or to several in parallel. A write goes to one shard and is replicated. */
   visit: (context) => {
-    const { shardsAsked, instances, shards, replication, writeWork } = context.settings;
+    const { shardsAsked, instances, shards } = context.settings;
     const shardsQueried = Math.min(shardsAsked, instances * shards);
     if (context.operation === "read" && shardsQueried > 1) return context.serve(context.callsInOrder(), shardsQueried);
-    return serveAndReplicate(context, replication === "synchronous", writeWork);
+    return serveAndReplicate(context);
   },
   quorum: quorumOf,
   hashedKeys: (config) => keySpreadOf(config, null),
-  failover: (config, replicas) => failoverOf(config, config.standbys + replicas),
+  failover: storeFailover,
   data: (config) => storageSpecOf(config, 1, "slots"),
   scatteredReads: ({ shardsAsked }) => ({ shareOfReads: 1, shardsAsked }),
   partitioning: (settings) => partitionedBy(settings, quorumOf(settings) ?? 1),

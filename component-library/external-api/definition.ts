@@ -9,13 +9,7 @@ import {
 import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import {
-  thirdPartyCost,
-  thirdPartyReliability,
-  thirdPartyScalingNote,
-  thirdPartySettings,
-} from "#src/core/component-api/third-party-service.ts";
+import { thirdPartySettings, thirdPartyTraits } from "#src/core/component-api/third-party-service.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate } from "#src/core/design/setting-builders.ts";
 
@@ -28,8 +22,7 @@ export const settings = v.intersect([
 export default defineKind({
   id: "external-api",
   title: "External API",
-  category: "external",
-  role: "external",
+  ...thirdPartyTraits,
   summary: "A third-party service with its own rate limits and SLA.",
   keywords: [
     "external",
@@ -43,17 +36,12 @@ export default defineKind({
     "bank",
     "webhook",
   ],
-  version: 1,
   settings,
   derive: deriveHostedModel,
   managedService: hostedModelService,
-  cost: thirdPartyCost,
-  serving: servingOf,
   rateLimit: rateLimitOf,
   /** Outgoing connections represent callbacks, which run in order. */
   visit: serveThenCall,
-  fixedInstances: thirdPartyScalingNote,
-  reliability: thirdPartyReliability,
   rules: externalRules,
   caption: ({ rateLimitPerSecond }) => joinClauses("Third-party API", formatRateLimit(rateLimitPerSecond)),
   // biome-ignore format: a table

@@ -1,7 +1,7 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { bulkStoreCost, storageOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import { storageRules } from "#src/core/component-api/rules/storage/storage-rules.ts";
 import { applyThroughputLimit, effectiveIops, storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
@@ -18,7 +18,6 @@ export default defineKind({
   role: "store",
   summary: "A file system that many machines mount over the network.",
   keywords: ["filestore", "smb", "nas", "file share", "shared disk"],
-  version: 1,
   settings,
   cost: bulkStoreCost((_config, { storedBytes }) => ({
     uses: [storageOf("file-storage", storedBytes)],
@@ -42,7 +41,7 @@ export default defineKind({
     preset("nfs-server", "NFS server, 8 cores",
       { productId: "nfs", billing: "machines",
         concurrency: 8, capacityPerSecond: 20_000, latencyMs: 0.5, writeWork: 3,
-        throughputBytesPerSecond: 1_000_000_000, mtbfHours: 4380, mttrMinutes: 60, commonCauseShare: 0.1 },
+        throughputBytesPerSecond: 1_000_000_000, ...manualRecovery },
       estimate("20,000 IOPS on eight cores with a 10 Gbit/s link. A write costs three times as much as a read.")),
     preset("azure-files", "Azure Files, premium",
       { concurrency: 40, capacityPerSecond: 10_000, latencyMs: 4, writeWork: 1, throughputBytesPerSecond: 500_000_000 },
@@ -53,8 +52,8 @@ export default defineKind({
     preset("hdfs", "HDFS, 10 data nodes",
       { productId: "hdfs", billing: "machines",
         instances: 10, concurrency: 16, capacityPerSecond: 1000, latencyMs: 16, writeWork: 3,
-        throughputBytesPerSecond: 500_000_000, operationBytes: 1_000_000, mtbfHours: 4380, mttrMinutes: 60,
-        commonCauseShare: 0.1 }, estimate("10 nodes with 500 MB/s of disk throughput each, and 1 MB per operation.")),
+        throughputBytesPerSecond: 500_000_000, operationBytes: 1_000_000, ...manualRecovery },
+      estimate("10 nodes with 500 MB/s of disk throughput each, and 1 MB per operation.")),
   ],
 });
 

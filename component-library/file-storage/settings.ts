@@ -8,7 +8,7 @@ import {
   recordSettings,
 } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import { durationRange, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["data", "machines"], {
@@ -34,10 +34,8 @@ export const settings = v.intersect([
   v.object({
     extraWriteMs: quantity({
       title: "Extra write latency",
-      unit: "ms",
+      ...durationRange,
       default: 1.7,
-      minimum: 0,
-      maximum: 1e9,
       help: "Extra time that a write waits for replicas to acknowledge it. This time uses no capacity.",
       source: published("Amazon EFS takes about 2.7 ms per write and 1 ms per read.", "vendor", "2026-11"),
       group: "Capacity",
@@ -49,7 +47,6 @@ export const settings = v.intersect([
       minimum: 1,
       maximum: 1e15,
       help: "Bytes per second for the file system, for reads and writes combined. If empty, only the IOPS limit applies.",
-      source: byDefinition,
       group: "Capacity",
     }),
     operationBytes: quantity({

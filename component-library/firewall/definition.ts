@@ -13,7 +13,7 @@ import { machineOrServiceSettings } from "#src/core/component-api/machine-settin
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, routeUnlessRejected } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, estimate, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 
 const settings = v.intersect([
@@ -36,10 +36,8 @@ const settings = v.intersect([
   v.object({
     blockedRatio: quantity({
       title: "Blocked requests",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of requests that are rejected after inspection. Use 0 if the journeys include only legitimate traffic.",
       source: byDefinition,
       group: "Rules",
@@ -56,7 +54,6 @@ export default defineKind({
   role: "router",
   summary: "Inspects each request, and blocks or forwards it based on rules.",
   keywords: ["waf", "web application firewall", "ddos", "intrusion prevention", "network firewall"],
-  version: 1,
   settings,
   cost: machineOrManagedCost(({ reads, writes }) => ({
     uses: [capacityOf("firewall", 1), requestsOf("firewall-request", reads + writes)],

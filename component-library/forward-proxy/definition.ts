@@ -1,6 +1,12 @@
 import * as v from "valibot";
 import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
-import { contentOf, contentSettings, hitRatioOf, readThroughEdges } from "#src/core/component-api/cached-content.ts";
+import {
+  contentOf,
+  contentSettings,
+  hitRatioOf,
+  readThroughEdges,
+  serveFromCache,
+} from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -8,39 +14,28 @@ import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { commonSlas, parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, published } from "#src/core/design/setting-builders.ts";
+import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { byDefinition, estimate } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineSettings(4, {
     concurrency: 4,
     capacityPerSecond: 20000,
     latencyMs: 0.5,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate(
         "5,000 req/s per core, a third of a TLS proxy's rate, because of DNS lookups and policy checks.",
       ),
       latency: estimate("0.5 ms to check a policy and forward the request."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   contentSettings({
     hitRatio: 0,
     memoryBytes: 10_000_000_000,
     objectBytes: 20_000,
-    skew: 0.8,
     sources: {
       hitRatio: byDefinition,
       memory: estimate("10 GB of storage for cached responses."),
-      skew: published(
-        "Web requests follow Zipf's law, with exponents of 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
-        "secondary",
-        "1999",
-      ),
     },
   }),
   minInstancesSetting,
@@ -53,14 +48,13 @@ export default defineKind({
   role: "cache",
   summary: "Makes outbound calls on behalf of a network's clients, and can cache the responses.",
   keywords: ["egress proxy", "outbound proxy", "web proxy", "secure web gateway", "corporate proxy", "blue coat"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   /** Misses and all writes go to the external destination. */
-  visit: (context) => serveOrFetch(context, context.hitRatio ?? hitRatioOf(context.settings)),
+  visit: serveFromCache,
   hitRatio: hitRatioOf,
-  content: (config) => contentOf(config),
+  content: contentOf,
   edges: readThroughEdges,
   reliability: (config) =>
     parallelReliability(

@@ -8,10 +8,10 @@ import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import {
   assumedDatabaseFailover,
-  failoverOf,
   replicationWithStandbys,
   standbyReliability,
   standbys,
+  storeFailover,
 } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -24,7 +24,7 @@ import {
   storageSpecOf,
 } from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, defined, estimate, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
+import { defined, estimate, optionalQuantity, positiveCount, quantity } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
@@ -42,12 +42,9 @@ const settings = v.intersect([
   v.object({
     hops: optionalQuantity({
       title: "Hops per query",
-      unit: "count",
-      minimum: 1,
+      ...positiveCount,
       maximum: 10,
-      integer: true,
       help: "Traversal depth of a query. If set, query time grows with the number of edges traversed. If empty, capacity alone determines query time.",
-      source: byDefinition,
       group: "Traversal",
     }),
     neighbours: quantity({
@@ -108,18 +105,14 @@ export default defineKind({
   role: "store",
   summary: "Stores nodes and edges, and runs queries by traversing them.",
   keywords: ["cypher", "gremlin", "rdf"],
-  version: 1,
   settings,
   cost: databaseCost,
   serving: addTraversalTime,
-  visit: (context) => {
-    const { replication, writeWork } = context.settings;
-    return serveAndReplicate(context, replication === "synchronous", writeWork);
-  },
+  visit: serveAndReplicate,
   fixedInstances:
     "One primary handles all writes and stores the whole graph. To add capacity, use a larger machine or read replicas.",
-  failover: (config, replicas) => failoverOf(config, config.standbys + replicas),
-  data: (config) => storageSpecOf(config),
+  failover: storeFailover,
+  data: storageSpecOf,
   partitioning: (settings) => partitionedBy(settings, 1),
   reliability: (config) =>
     standbyReliability(

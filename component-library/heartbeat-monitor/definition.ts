@@ -5,8 +5,16 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { restartReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import {
+  defined,
+  estimate,
+  positiveCount,
+  published,
+  quantity,
+  ratioRange,
+  timeoutRange,
+} from "#src/core/design/setting-builders.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 
@@ -18,34 +26,25 @@ const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 20000,
     latencyMs: 0.2,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("20,000 heartbeats/s on four cores. Each heartbeat updates an in-memory timestamp."),
       latency: estimate("0.2 ms to record a heartbeat."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   v.object({
     heartbeatIntervalMs: quantity({
       title: "Heartbeat interval",
-      unit: "ms",
+      ...timeoutRange,
       default: 10_000,
-      minimum: 1,
-      maximum: 1e9,
       help: "Time between heartbeats from each monitored instance.",
       source: published("A Kubernetes node renews its lease every 10 s.", "vendor", "2026-12"),
       group,
     }),
     missedHeartbeats: quantity({
       title: "Missed heartbeat threshold",
-      unit: "count",
+      ...positiveCount,
       default: 4,
-      minimum: 1,
       maximum: 1000,
-      integer: true,
       help: "Consecutive missed heartbeats before an instance is marked down. A lower value detects failures sooner but causes more false alarms.",
       source: published(
         "Kubernetes marks a node not ready after 40 s without a heartbeat (50 s in recent versions).",
@@ -56,10 +55,8 @@ const settings = v.intersect([
     }),
     lostRatio: quantity({
       title: "Heartbeat loss rate",
-      unit: "ratio",
+      ...ratioRange,
       default: 0.001,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of heartbeats from healthy instances that are randomly dropped or late. The card shows false alarms per monitored instance if there's at least one a month.",
       source: estimate("0.1% for a data center network under load."),
       group,
@@ -104,14 +101,12 @@ export default defineKind({
     "failover",
     "lease",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: serveThenCall,
   edges: () => ({ incomingMode: "asynchronous" }),
-  reliability: (config) =>
-    parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
+  reliability: restartReliability,
   caption: (config) => {
     const { longestMs, falseAlarmsPerDay } = computeFailureDetection(config);
     return joinClauses(

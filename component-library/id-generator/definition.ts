@@ -6,7 +6,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
@@ -14,8 +14,6 @@ const settings = v.intersect([
     concurrency: 1,
     capacityPerSecond: 1000000,
     latencyMs: 0.1,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: published(
         "Snowflake's bit layout allows 4,096 IDs per millisecond per worker. The default assumes 1,000,000 IDs/s.",
@@ -23,9 +21,6 @@ const settings = v.intersect([
         "2010",
       ),
       latency: estimate("0.1 ms to increment a counter and shift bits."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   minInstancesSetting,
@@ -49,14 +44,12 @@ export default defineKind({
     "tinyid",
     "primary key",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: serveThenCall,
 
-  reliability: (config) =>
-    parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
+  reliability: restartReliability,
   caption: ({ instances }) => formatUnits(instances, "instance"),
   // biome-ignore format: a table
   presets: [

@@ -1,7 +1,7 @@
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { noCost, unpricedCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
@@ -26,7 +26,6 @@ export default defineKind({
   role: "router",
   summary: "Connects a private network to the internet.",
   keywords: ["igw", "aws internet gateway", "internet", "border router", "gateway", "vpn gateway", "transit gateway"],
-  version: 1,
   settings,
   // Only the paid gateways, such as a VPN or transit gateway, have an SLA.
   cost: ({ promisedAvailability }) =>
@@ -48,7 +47,7 @@ export default defineKind({
     preset("aws-transit-gateway", "AWS Transit Gateway", { latencyMs: 0.5, promisedAvailability: 0.9995 },
       estimate("The extra hop adds 0.5 ms. The 99.95% SLA is unverified.")),
     preset("self-hosted-border-router", "Self-hosted border router",
-      { concurrency: 1, capacityPerSecond: 1_000_000, mtbfHours: 4380, mttrMinutes: 60, commonCauseShare: 0.1 },
+      { concurrency: 1, capacityPerSecond: 1_000_000, ...manualRecovery },
       estimate("A router that forwards 1 million packets or requests per second."),
       { formerTitles: ["Own border router"] }),
   ],

@@ -7,15 +7,15 @@ import { product } from "#src/core/component-api/deployment/product.ts";
 import { hashedKeysSettings, keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import {
   assumedElectionFailover,
-  failoverOf,
   quorumOf,
   quorumSettings,
   replicationWithStandbys,
   standbyReliability,
   standbys,
+  storeFailover,
 } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -84,21 +84,17 @@ export default defineKind({
   role: "store",
   summary: "Stores values by key across many partitions.",
   keywords: ["nosql", "redis as a store", "hash table"],
-  version: 1,
   settings,
   derive: deriveDynamoDb,
   managedService: dynamoDbOf,
   cost: databaseCost,
   serving: servingOf,
-  edges: () => ({ incomingMode: "synchronous", admission: "counts" }),
-  visit: (context) => {
-    const { replication, writeWork } = context.settings;
-    return serveAndReplicate(context, replication === "synchronous", writeWork);
-  },
+  edges: () => ({ admission: "counts" }),
+  visit: serveAndReplicate,
 
   quorum: quorumOf,
   hashedKeys: (config) => keySpreadOf(config, null),
-  failover: (config, replicas) => failoverOf(config, config.standbys + replicas),
+  failover: storeFailover,
   data: (config) => storageSpecOf(config, 1, "slots"),
   partitioning: (settings) => partitionedBy(settings, quorumOf(settings) ?? 1),
   reliability: (config) =>
@@ -128,24 +124,24 @@ export default defineKind({
       { productId: "dynamodb-one-partition-reads", writeWork: 3, promisedAvailability: 0.9999 },
       published("A DynamoDB partition serves 3,000 reads/s or 1,000 writes/s, so a write costs three reads.", "vendor", "2026-12")),
     preset("redis-as-a-store-one-shard-with-a-standby", "Redis as a store, one shard with a standby",
-      { productId: "redis", billing: "machines", standbys: 1, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1,
+      { productId: "redis", billing: "machines", standbys: 1, ...automaticRestart,
         failureDetectionMs: 30_000 },
       published("Redis Sentinel marks a primary down after 30 s without a response. 80,000 req/s is an estimate, below Redis's 100,000 without pipelining.", "vendor", "2024-10")),
     preset("redis-as-a-store-3-shards-with-standbys", "Redis as a store, 3 shards with standbys",
-      { productId: "redis", billing: "machines", instances: 3, standbys: 3, dispatch: "hash", mtbfHours: 4380,
-        mttrMinutes: 5, commonCauseShare: 0.1, failureDetectionMs: 15_000 },
+      { productId: "redis", billing: "machines", instances: 3, standbys: 3, dispatch: "hash", ...automaticRestart,
+        failureDetectionMs: 15_000 },
       published("Redis Cluster marks a node failed after 15 s without a response (cluster-node-timeout). 80,000 req/s per shard is an estimate, below Redis's 100,000 without pipelining.", "vendor", "2024-10")),
     preset("amazon-memorydb", "Amazon MemoryDB, one shard",
       { productId: "redis", hosting: "memorydb", writeWork: 2, standbys: 1 },
       estimate("A write costs two reads, because it goes to a durable log.")),
     preset("aerospike", "Aerospike, 3 nodes",
       { billing: "machines", instances: 3, standbys: 1, dispatch: "hash", concurrency: 16, capacityPerSecond: 100_000,
-        latencyMs: 1, mtbfHours: 4380, mttrMinutes: 60, commonCauseShare: 0.1,
+        latencyMs: 1, ...manualRecovery,
         cpusPerInstance: 8 },
       estimate("100,000 req/s per node on SSDs. The standby represents the default replication factor of 2.")),
     preset("riak", "Riak, 5 nodes, N 3 W 2 R 2",
       { billing: "machines", instances: 5, dispatch: "hash", concurrency: 8, capacityPerSecond: 4000, latencyMs: 4,
-        replicas: 3, writeQuorum: 2, readQuorum: 2, mtbfHours: 4380, mttrMinutes: 60, commonCauseShare: 0.1,
+        replicas: 3, writeQuorum: 2, readQuorum: 2, ...manualRecovery,
         cpusPerInstance: 8 },
       estimate("4,000 req/s per node, with three replicas and a quorum of two.")),
     preset("dynamodb-on-demand", "DynamoDB, on demand",
@@ -156,7 +152,7 @@ export default defineKind({
       estimate("Estimates, not one vendor's numbers: 10 ms per request, scales to 20,000 req/s, and a 99.9% SLA.")),
     preset("self-hosted-key-value-store", "Self-hosted key-value store, 8 cores",
       { latencyMs: 0.5, concurrency: 8, capacityPerSecond: 50_000, billing: "machines", cpusPerInstance: 8,
-        mtbfHours: 4380, mttrMinutes: 60, commonCauseShare: 0.1 },
+        ...manualRecovery },
       estimate("Estimate: an LSM store on local SSDs, with two crashes a year and an hour to restore.")),
   ],
 });

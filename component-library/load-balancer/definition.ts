@@ -58,13 +58,11 @@ export default defineKind({
     "proxy",
     ...upstreamKeywords,
   ],
-  version: 1,
   settings,
   cost: (config, use) => (config.billing === "machines" ? machineCost : managedLoadBalancerCost)(config, use),
   serving: servingOf,
   visit,
   edges: (config) => ({
-    incomingMode: "synchronous",
     ...(config.stickySessions && { hasStickySessions: true }),
     ...upstreamHint(config, effectivePolicy(config) === "power-of-two" && config.policy === "random"),
   }),

@@ -1,14 +1,14 @@
 import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import { etcdFailover, leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
+import { majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineSettings(2, {
@@ -26,15 +26,8 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
-    ...failoverSettings({
-      failureDetectionMs: 1000,
-      promotionMs: 500,
-      sources: {
-        detection: published("etcd starts a leader election after 1 s without a heartbeat.", "vendor", "2026-12"),
-        promotion: estimate("An election takes 0.5 s on average."),
-      },
-    }),
+    members: membersSetting,
+    ...etcdFailover,
   }),
 ]);
 
@@ -57,7 +50,6 @@ export default defineKind({
     "semaphore",
     "fencing",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
@@ -67,10 +59,8 @@ export default defineKind({
    */
   visit: serveThenCall,
   quorum: ({ members }) => majorityOf(members),
-  failover: (config) => failoverOf(config, leaderStandbyCount(config)),
+  ...leaderElection,
   fixedInstances: "Adding instances adds locks, but doesn't release a contended lock sooner.",
-  reliability: (config) =>
-    majorityReliability(config, "Estimate: each member crashes twice a year, and a majority must be up."),
   caption: ({ members, concurrency, holdsWorkerWhileWaiting }) =>
     joinClauses(formatUnits(members, "member"), holdsWorkerWhileWaiting && formatUnits(concurrency, "lock")),
   // biome-ignore format: a table

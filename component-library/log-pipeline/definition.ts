@@ -8,38 +8,31 @@ import {
   useOf,
 } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { messageLogOf } from "#src/core/component-api/delivery-guarantee.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { blocksOf, monthlyUnits } from "#src/core/component-api/managed-service.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { acknowledgeThenDeliver, commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { estimate, optionalQuantity, positiveCount } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineOrServiceSettings(4, ["machines", "requests"], {
     concurrency: 4,
     capacityPerSecond: 40000,
     latencyMs: 0.5,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("One core parses, enriches, and batch-writes 10,000 log lines/s of about 500 bytes each."),
       latency: estimate("0.5 ms to accept a log line."),
-      failure: estimate(
-        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-      ),
     },
   }),
   v.object({
     maxMessages: optionalQuantity({
       title: "Max buffered log lines",
-      unit: "count",
-      minimum: 1,
+      ...positiveCount,
       maximum: 1e15,
-      integer: true,
       help: "Number of log lines that the pipeline buffers while a destination is slow. Used to compute when a backlog fills the buffer. If empty, there's no limit.",
-      source: byDefinition,
       group: "Messages",
       advanced: true,
     }),
@@ -49,7 +42,6 @@ const settings = v.intersect([
       minimum: 0.001,
       maximum: 1e6,
       help: "Older log lines are dropped. Used to compute when a backlog starts to lose logs. If empty, logs never expire.",
-      source: byDefinition,
       group: "Messages",
       advanced: true,
     }),
@@ -82,7 +74,6 @@ export default defineKind({
   role: "broker",
   summary: "Collects and buffers logs from all components, and forwards them to a searchable store.",
   keywords: ["syslog", "logging", "log aggregation", "audit log"],
-  version: 1,
   settings,
   cost: (config, use) =>
     machineOrManagedCost(config.productId === "amazon-data-firehose" ? firehoseCost : ingestionCost)(config, use),
@@ -90,15 +81,7 @@ export default defineKind({
   /** Acknowledges a log line and delivers it to every destination. */
   visit: (context) => acknowledgeThenDeliver(context, "each"),
   edges: () => ({ incomingMode: "asynchronous" }),
-  messageLog: ({ maxMessages, retentionHours, visibilityTimeoutMs, maxReceives }) => ({
-    partitionShares: null,
-    rebalancePauseMs: 0,
-    retentionMs: retentionHours === null ? null : retentionHours * 3_600_000,
-    maxMessages,
-    dropsWhenFull: true,
-    visibilityTimeoutMs,
-    maxReceives,
-  }),
+  messageLog: (settings) => ({ ...messageLogOf(settings), dropsWhenFull: true }),
   reliability: (config) =>
     parallelReliability(
       config,

@@ -7,7 +7,7 @@ import { preset } from "#src/core/component-api/preset.ts";
 import { cacheDownRule } from "#src/core/component-api/rules/cache/cache-down.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, defined, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { choice, defined, estimate, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 
 const settings = v.intersect([
@@ -26,10 +26,8 @@ const settings = v.intersect([
   v.object({
     coveredRatio: quantity({
       title: "Read coverage",
-      unit: "ratio",
+      ...ratioRange,
       default: 0.9,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of reads that the view can serve. The rest go to the database.",
       source: estimate("90%, because views are built for the most frequent queries."),
       group: "View",
@@ -42,7 +40,6 @@ const settings = v.intersect([
         { value: "on-schedule", title: "On a schedule" },
       ],
       help: "Refreshing on every write keeps results current but makes writes more expensive. With a schedule, results can be stale for up to one interval.",
-      source: byDefinition,
       group: "View",
     }),
     maintenanceWork: quantity({
@@ -88,7 +85,6 @@ export default defineKind({
     "postgresql materialised view",
     "amazon redshift materialised view",
   ],
-  version: 1,
   settings,
   cost: databaseCost,
   serving: servingOf,
@@ -117,7 +113,7 @@ export default defineKind({
     recomputeMs: null,
     flushMs: null,
   }),
-  edges: () => ({ incomingMode: "synchronous", cacheAside: false, writes: "through" }),
+  edges: () => ({ cacheAside: false, writes: "through" }),
   reliability: (settings) => parallelReliability(settings, "Estimate: two crashes per year, and one hour to rebuild."),
   rules: [cacheDownRule],
   caption: ({ instances, coveredRatio, maintenance }) =>

@@ -6,7 +6,7 @@ import { machineOrServiceSettings } from "#src/core/component-api/machine-settin
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { durationRange, estimate, published, quantity, timeoutRange } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 
 const group = "Alerts";
@@ -16,49 +16,42 @@ const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 200000,
     latencyMs: 5,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate(
         "200,000 samples/s on four cores. Time-series databases report a few hundred thousand to a million per machine.",
       ),
       latency: estimate("5 ms to write a sample."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
     scrapeIntervalMs: quantity({
       title: "Scrape interval",
-      unit: "ms",
+      ...timeoutRange,
       default: 60_000,
-      minimum: 1,
-      maximum: 1e9,
       help: "How often metrics are collected from each component.",
       source: published("Prometheus: scrape_interval is 1 minute by default.", "vendor", "2026-12"),
       group,
     }),
     evaluationIntervalMs: quantity({
       title: "Rule evaluation interval",
-      unit: "ms",
+      ...durationRange,
       default: 60_000,
-      minimum: 0,
-      maximum: 1e9,
       help: "How often alerting rules are evaluated.",
       source: published("Prometheus: evaluation_interval is 1 minute by default.", "vendor", "2026-12"),
       group,
     }),
     alarmAfterMs: quantity({
       title: "Alert pending period",
-      unit: "ms",
+      ...durationRange,
       default: 300_000,
-      minimum: 0,
-      maximum: 1e9,
       help: "How long a condition must persist before the alert fires.",
       source: estimate("Five minutes is common in published alerting rules."),
       group,
     }),
   }),
 ]);
+
+const hostedService = { billing: "requests", concurrency: 10_000, capacityPerSecond: 1_000_000, latencyMs: 50 };
 
 export default defineKind({
   id: "monitoring",
@@ -67,7 +60,6 @@ export default defineKind({
   role: "server",
   summary: "Collects and stores metrics, and raises alerts.",
   keywords: ["metrics", "alerting", "observability", "apm", "tracing", "influxdb", "dashboards"],
-  version: 1,
   settings,
   cost: machineOrManagedCost(({ reads, writes }) => ({
     uses: [requestsOf("metric-sample", reads + writes)],
@@ -90,14 +82,14 @@ export default defineKind({
     preset("prometheus", "Prometheus, every 15 s", { scrapeIntervalMs: 15_000, evaluationIntervalMs: 15_000 },
       estimate("Most examples in the Prometheus documentation use 15 s.")),
     preset("amazon-cloudwatch", "Amazon CloudWatch, detailed",
-      { billing: "requests", concurrency: 10_000, capacityPerSecond: 1_000_000, latencyMs: 50, scrapeIntervalMs: 60_000,
+      { ...hostedService, scrapeIntervalMs: 60_000,
         evaluationIntervalMs: 60_000, alarmAfterMs: 180_000, promisedAvailability: 0.999 },
       estimate("Detailed monitoring reports every minute. An alarm requires three data points.")),
     preset("datadog", "Datadog",
-      { billing: "requests", concurrency: 10_000, capacityPerSecond: 1_000_000, latencyMs: 50, scrapeIntervalMs: 15_000,
+      { ...hostedService, scrapeIntervalMs: 15_000,
         promisedAvailability: 0.998 }, estimate("One sample every 15 s, and a 99.8% SLA (unverified).")),
     preset("new-relic", "New Relic",
-      { billing: "requests", concurrency: 10_000, capacityPerSecond: 1_000_000, latencyMs: 50,
+      { ...hostedService,
         promisedAvailability: 0.998 }, estimate("99.8% SLA (unverified).")),
     preset("zabbix", "Zabbix", { capacityPerSecond: 20_000 },
       estimate("5,000 values/s per core, backed by a relational database.")),

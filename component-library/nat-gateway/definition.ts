@@ -4,10 +4,17 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import { hoursOf, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { RateLimit } from "#src/core/component-api/kind.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, preset } from "#src/core/component-api/preset.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  estimate,
+  optionalQuantity,
+  positiveCount,
+  published,
+  quantity,
+  timeoutRange,
+} from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   servingSettings({
@@ -31,20 +38,16 @@ const settings = v.intersect([
   v.object({
     meanConnectionMs: optionalQuantity({
       title: "Port holding time",
-      unit: "ms",
-      minimum: 1,
-      maximum: 1e9,
+      ...timeoutRange,
       help: "Time from opening a connection until its port is reusable. If not set, ports are never exhausted.",
       source: estimate("No default, because reused connections need few ports."),
       group: "Ports",
     }),
     ports: quantity({
       title: "Ports",
-      unit: "count",
+      ...positiveCount,
       default: 55_000,
-      minimum: 1,
       maximum: 1e9,
-      integer: true,
       help: "Maximum concurrent connections per instance to one destination. Applies only if the port holding time is set.",
       source: published(
         "AWS NAT gateway supports 55,000 concurrent connections per IP address to one destination.",
@@ -74,7 +77,6 @@ export default defineKind({
     "snat",
     "port exhaustion",
   ],
-  version: 1,
   settings,
   cost: (_settings, { instances, bytes }) => ({
     uses: [hoursOf("nat-gateway", instances), trafficOf("nat-data", bytes)],
@@ -99,8 +101,8 @@ export default defineKind({
       { ports: 64_512, meanConnectionMs: 120_000, promisedAvailability: 0.999 },
       published("Google Cloud NAT has 64,512 ports per IP address, and 64 per VM by default. A port is reusable after 2 minutes (RFC 793, twice the maximum segment lifetime). The SLA is 99.9% (public SLA list).", "secondary", "2023-01")),
     preset("nat-instance", "NAT instance, 2 cores",
-      { concurrency: 2, capacityPerSecond: 20_000, latencyMs: 0.3, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 }, estimate("10,000 req/s per core with Linux NAT.")),
+      { concurrency: 2, capacityPerSecond: 20_000, latencyMs: 0.3, ...automaticRestart },
+      estimate("10,000 req/s per core with Linux NAT.")),
   ],
 });
 

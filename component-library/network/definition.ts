@@ -3,7 +3,7 @@ import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { byDefinition, choice, defined } from "#src/core/design/setting-builders.ts";
+import { choice, defined } from "#src/core/design/setting-builders.ts";
 
 const settings = v.object({
   access: choice({
@@ -14,7 +14,6 @@ const settings = v.object({
       { value: "public", title: "Public" },
     ],
     help: "A public network is reachable from the internet. A private network is reachable only from within the design.",
-    source: byDefinition,
     group: "Network",
   }),
   ...optionalOutageSettings("network"),
@@ -28,11 +27,8 @@ export default defineKind({
   wash: 1,
   summary: "A network or subnet that controls where its components are reachable from.",
   keywords: ["vpc", "subnet", "virtual network", "vnet", "public", "private", "dmz", "lan", "vlan"],
-  version: 1,
   settings,
   cost: () => noCost("Networks are free. Data transfer is billed on connections."),
-  serving: null,
-  visit: null,
   reliability: groupReliability,
   caption: ({ access }) => `${access} network`,
   // biome-ignore format: a table

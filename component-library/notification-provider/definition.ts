@@ -4,13 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import {
-  thirdPartyCost,
-  thirdPartyReliability,
-  thirdPartyScalingNote,
-  thirdPartySettings,
-} from "#src/core/component-api/third-party-service.ts";
+import { thirdPartySettings, thirdPartyTraits } from "#src/core/component-api/third-party-service.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
@@ -48,8 +42,7 @@ function messageRateLimitOf(settings: NotificationProviderSettings): ReturnType<
 export default defineKind({
   id: "notification-provider",
   title: "Notification provider",
-  category: "external",
-  role: "external",
+  ...thirdPartyTraits,
   summary: "A rate-limited third-party service that sends email, SMS, and push notifications.",
   keywords: [
     "notification",
@@ -63,15 +56,10 @@ export default defineKind({
     // Former preset names stay searchable.
     "text messages of three parts",
   ],
-  version: 1,
   settings,
-  cost: thirdPartyCost,
-  serving: servingOf,
   rateLimit: messageRateLimitOf,
   /** Doesn't wait for delivery to the recipient. Outgoing connections are callbacks. */
   visit: serveThenCall,
-  fixedInstances: thirdPartyScalingNote,
-  reliability: thirdPartyReliability,
   rules: externalRules,
   caption: ({ rateLimitPerSecond }) => joinClauses("Notification provider", formatRateLimit(rateLimitPerSecond)),
   // biome-ignore format: a table

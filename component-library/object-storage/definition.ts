@@ -3,7 +3,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import { bulkStoreCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { manualRecovery, preset } from "#src/core/component-api/preset.ts";
 import { replicationMode } from "#src/core/component-api/replication.ts";
 import { objectRules } from "#src/core/component-api/rules/storage/storage-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -19,14 +19,7 @@ import {
   withProbability,
   writeWorkSetting,
 } from "#src/core/component-api/visit-programs.ts";
-import {
-  byDefinition,
-  choice,
-  estimate,
-  notSetChoice,
-  published,
-  quantity,
-} from "#src/core/design/setting-builders.ts";
+import { choice, estimate, notSetChoice, published, quantity } from "#src/core/design/setting-builders.ts";
 import { retrievalMs, storageByClass, storageClassSettings } from "./storage-classes.ts";
 
 export const settings = v.intersect([
@@ -76,7 +69,6 @@ export const settings = v.intersect([
         { value: "whole", title: "Single request" },
       ],
       help: "Whether an interrupted transfer can resume. It doesn't affect metrics.",
-      source: byDefinition,
       group: "Failure",
       advanced: true,
     }),
@@ -92,7 +84,6 @@ export default defineKind({
   role: "store",
   summary: "Stores files and blobs by key. It's cheap and durable, but has a high time to first byte.",
   keywords: ["blob", "bucket", "files", "images", "backup", "data lake", "blob storage"],
-  version: 1,
   settings,
   cost: bulkStoreCost((settings, use) => ({
     uses: [
@@ -103,11 +94,11 @@ export default defineKind({
     explanation: "Object storage is billed for data stored, reads, and writes.",
   })),
   serving: servingOf,
-  edges: () => ({ incomingMode: "synchronous", hasDistinctData: true }),
+  edges: () => ({ hasDistinctData: true }),
   /** Writes are replicated. Reads of archived objects also wait for retrieval. */
   visit: (context) => {
-    const { replication, writeWork, oldReadRatio } = context.settings;
-    const served = serveAndReplicate(context, replication === "synchronous", writeWork);
+    const { oldReadRatio } = context.settings;
+    const served = serveAndReplicate(context);
     const retrievalDelayMs = context.operation === "read" ? retrievalMs(context.settings) : 0;
     if (retrievalDelayMs === 0 || oldReadRatio === 0) return served;
     return context.sequence(
@@ -134,8 +125,8 @@ export default defineKind({
       published("Amazon S3 serves 3,500 writes/s per prefix. The 150 ms latency is an estimate.", "vendor", "2026-12")),
     preset("minio-on-4-nodes", "MinIO on 4 nodes",
       { productId: "minio", billing: "machines",
-        instances: 4, concurrency: 64, capacityPerSecond: 2000, latencyMs: 32, mtbfHours: 4380, mttrMinutes: 60,
-        commonCauseShare: 0.1 }, estimate("2,000 req/s per node and 32 ms latency with local disks.")),
+        instances: 4, concurrency: 64, capacityPerSecond: 2000, latencyMs: 32, ...manualRecovery },
+      estimate("2,000 req/s per node and 32 ms latency with local disks.")),
     preset("amazon-s3-reads-and-writes", "Amazon S3, reads and writes", { capacityPerSecond: 5500, writeWork: 1.57 },
       published("Amazon S3 serves 5,500 reads/s or 3,500 writes/s per prefix.", "vendor", "2026-12")),
     preset("google-cloud-storage", "Google Cloud Storage (GCS), one bucket",
@@ -149,8 +140,7 @@ export default defineKind({
       estimate("Based on other object stores, because Cloudflare publishes no request rate.")),
     preset("ceph", "Ceph, 6 nodes",
       { productId: "ceph", billing: "machines",
-        instances: 6, concurrency: 32, capacityPerSecond: 1000, latencyMs: 32, writeWork: 3, mtbfHours: 4380,
-        mttrMinutes: 60, commonCauseShare: 0.1 },
+        instances: 6, concurrency: 32, capacityPerSecond: 1000, latencyMs: 32, writeWork: 3, ...manualRecovery },
       estimate("1,000 req/s per node and 32 ms latency with three replicas.")),
     preset("managed-object-storage", "Managed object storage",
       { latencyMs: 100, concurrency: 11_000, capacityPerSecond: 110_000, writeWork: 1.57, promisedAvailability: 0.999 },

@@ -7,6 +7,7 @@ import {
   optionalQuantity,
   published,
   quantity,
+  ratioRange,
 } from "#src/core/design/setting-builders.ts";
 
 const group = "Storage tiering";
@@ -22,16 +23,13 @@ export const storageClassSettings = v.object({
       { value: "deep-archive", title: "Deep archive" },
     ],
     help: "The class that a lifecycle rule moves rarely read objects to. Colder classes cost less to store but charge for retrieval. Standard turns tiering off.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
   oldBytesRatio: quantity({
     title: "Data in cold storage",
-    unit: "ratio",
+    ...ratioRange,
     default: 0.8,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of stored bytes in the cold storage class.",
     source: estimate("Assumes that 20% of the data gets most reads (Pareto principle) and the rest is cold."),
     group,
@@ -39,10 +37,8 @@ export const storageClassSettings = v.object({
   }),
   oldReadRatio: quantity({
     title: "Reads from cold storage",
-    unit: "ratio",
+    ...ratioRange,
     default: 0,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of reads that access cold objects. They're billed per GB and incur the retrieval time.",
     source: byDefinition,
     group,

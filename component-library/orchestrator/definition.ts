@@ -1,14 +1,13 @@
 import * as v from "valibot";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import { leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, failoverSettings } from "#src/core/component-api/replication.ts";
+import { failoverSettings } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, published } from "#src/core/design/setting-builders.ts";
+import { choice, estimate, published } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineSettings(4, {
@@ -24,7 +23,7 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
+    members: membersSetting,
     assignment: choice({
       title: "Task assignment",
       default: "all",
@@ -33,7 +32,6 @@ const settings = v.intersect([
         { value: "one", title: "Least busy worker" },
       ],
       help: "Use all workers for workflow steps that run in connection order. Use the least busy worker for a pool of identical workers.",
-      source: byDefinition,
       group: "Routing",
     }),
     ...failoverSettings({
@@ -69,18 +67,14 @@ export default defineKind({
     "master-worker",
     "argo",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   /** Calls either the least busy worker or all workers in order. */
-  edges: ({ assignment }) => ({ incomingMode: "synchronous", callsAllTargets: assignment !== "one" }),
+  edges: ({ assignment }) => ({ callsAllTargets: assignment !== "one" }),
   visit: (context) =>
     context.settings.assignment === "one" ? serveThenRoute(context, "least-connections") : serveThenCall(context),
-  failover: (settings) => failoverOf(settings, leaderStandbyCount(settings)),
-  reliability: (settings) =>
-    majorityReliability(settings, "Estimate: two crashes per member per year. A majority must be up."),
-  caption: ({ members }) => formatUnits(members, "member"),
+  ...leaderElection,
   // biome-ignore format: a table
   presets: [
     preset("kubernetes-control-plane", "Kubernetes control plane, 3 members",

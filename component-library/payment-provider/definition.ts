@@ -3,14 +3,9 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import {
-  thirdPartyCost,
-  thirdPartyReliability,
-  thirdPartyScalingNote,
-} from "#src/core/component-api/third-party-service.ts";
+import { thirdPartyTraits } from "#src/core/component-api/third-party-service.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { serveThenCall, withProbability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { type PaymentProviderSettings, settings } from "./settings.ts";
@@ -18,18 +13,12 @@ import { type PaymentProviderSettings, settings } from "./settings.ts";
 export default defineKind({
   id: "payment-provider",
   title: "Payment provider",
-  category: "external",
-  role: "external",
+  ...thirdPartyTraits,
   summary: "A third-party service that processes card, wallet, and bank transfer payments.",
   keywords: ["payment", "payments", "card", "checkout", "wallet", "3-d secure", "psp"],
-  version: 1,
   settings,
-  cost: thirdPartyCost,
-  serving: servingOf,
   rateLimit: rateLimitOf,
   visit,
-  fixedInstances: thirdPartyScalingNote,
-  reliability: thirdPartyReliability,
   rules: externalRules,
   caption: ({ rateLimitPerSecond }) => joinClauses("Payment provider", formatRateLimit(rateLimitPerSecond)),
   // biome-ignore format: a table
@@ -55,12 +44,6 @@ export function visit(context: VisitContext<PaymentProviderSettings>): Program {
   const { challengedRatio, challengeMs } = context.settings;
   const payment = serveThenCall(context);
   if (challengedRatio === 0) return payment;
-  const challenge: Program = {
-    op: "choice",
-    options: [
-      { probability: challengedRatio, step: context.pause(challengeMs, 1) },
-      { probability: 1 - challengedRatio, step: context.nothing() },
-    ],
-  };
+  const challenge = withProbability(challengedRatio, context.pause(challengeMs, 1), context.nothing());
   return context.sequence(challenge, payment);
 }

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { thirdPartySettings } from "#src/core/component-api/third-party-service.ts";
-import { byDefinition, estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, durationRange, estimate, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 
 const group = "Customer authentication";
 
@@ -11,20 +11,16 @@ export const settings = v.intersect([
   v.object({
     challengedRatio: quantity({
       title: "3-D Secure challenge rate",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of payments that the customer must confirm with a code or fingerprint. Use 0 if there's no challenge or the journey ends before it.",
       source: byDefinition,
       group,
     }),
     challengeMs: quantity({
       title: "Challenge duration",
-      unit: "ms",
+      ...durationRange,
       default: 15_000,
-      minimum: 0,
-      maximum: 1e9,
       help: "Mean time for the customer to complete a challenge. It uses no provider capacity.",
       source: estimate("15 s to open the banking app and approve the payment."),
       group,

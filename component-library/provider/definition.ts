@@ -30,11 +30,8 @@ export default defineKind({
     "own data centre",
     "provider that fails as a whole",
   ],
-  version: 1,
   settings,
   cost: () => noCost("The provider itself costs nothing. Its components are billed individually."),
-  serving: null,
-  visit: null,
   reliability: groupReliability,
   caption: ({ mtbfHours }) => (mtbfHours === null ? "provider" : "provider, with global outages"),
   // biome-ignore format: a table

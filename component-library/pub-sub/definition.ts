@@ -6,10 +6,10 @@ import {
   acknowledgeWithGuarantee,
   brokerPartitioning,
   deliveryGuaranteeSettings,
-  effectiveMaxReceives,
+  messageLogOf,
 } from "#src/core/component-api/delivery-guarantee.ts";
 import { billedDiskBytes, machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, preset } from "#src/core/component-api/preset.ts";
 import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
 import { messageRules } from "#src/core/component-api/rules/broker/broker-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -54,7 +54,6 @@ export default defineKind({
     "fan-out exchange",
     "bus",
   ],
-  version: 1,
   settings,
   cost: machineOrManagedCost((use) => ({
     uses: [messagesOf("topic-message", use)],
@@ -63,14 +62,7 @@ export default defineKind({
   serving: servingOf,
   visit: (context) => acknowledgeWithGuarantee(context, "each"),
   edges: () => ({ incomingMode: "asynchronous" }),
-  messageLog: ({ visibilityTimeoutMs, maxReceives, deliveryGuarantee }) => ({
-    partitionShares: null,
-    rebalancePauseMs: 0,
-    retentionMs: null,
-    maxMessages: null,
-    visibilityTimeoutMs,
-    maxReceives: effectiveMaxReceives({ deliveryGuarantee }, maxReceives),
-  }),
+  messageLog: messageLogOf,
   rules: messageRules,
   partitioning: brokerPartitioning,
   reliability: (settings) =>
@@ -88,16 +80,16 @@ export default defineKind({
         promisedAvailability: 0.9995 },
       estimate("Scales automatically within adjustable quotas. Assumes 20 ms latency.")),
     preset("redis-publish-and-subscribe", "Redis publish and subscribe",
-      { concurrency: 1, capacityPerSecond: 50_000, latencyMs: 0.3, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1, deliveryGuarantee: "at-most-once" },
+      { concurrency: 1, capacityPerSecond: 50_000, latencyMs: 0.3, ...automaticRestart,
+        deliveryGuarantee: "at-most-once" },
       published("Redis Pub/Sub delivers at most once. 50,000 messages/s on one thread, with a few subscribers each, is an estimate.", "vendor", "2026-08")),
     preset("amazon-eventbridge", "Amazon EventBridge",
       { billing: "requests", concurrency: 500, capacityPerSecond: 10_000, latencyMs: 50, promisedAvailability: 0.9999,
         maxMessageBytes: 1_048_576 },
       published("Amazon EventBridge accepts 10,000 events/s in its largest regions and fewer elsewhere. An Amazon team reported a p90 of 80 ms; the 50 ms mean is an estimate. The size limit is 1 MiB since January 2026.", "secondary", "2026-02")),
     preset("nats", "NATS, core",
-      { concurrency: 4, capacityPerSecond: 1_000_000, latencyMs: 0.2, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1, deliveryGuarantee: "at-most-once" },
+      { concurrency: 4, capacityPerSecond: 1_000_000, latencyMs: 0.2, ...automaticRestart,
+        deliveryGuarantee: "at-most-once" },
       published("Assumes one million small messages/s, with no persistence. The nats bench guide shows 1.2 million of 16 bytes with five subscribers, and 3 million with one.", "vendor", "2021-10")),
     preset("azure-event-grid", "Azure Event Grid",
       { billing: "requests", concurrency: 500, capacityPerSecond: 5000, latencyMs: 200, promisedAvailability: 0.9999,
@@ -108,11 +100,11 @@ export default defineKind({
         promisedAvailability: 0.999 },
       estimate("1,000 messages/s per messaging unit. Messages are dead-lettered after 10 deliveries.")),
     preset("rabbitmq-fan-out-exchange", "RabbitMQ fan-out exchange",
-      { concurrency: 1, capacityPerSecond: 20_000, latencyMs: 2, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 }, estimate("20,000 messages/s, the same as a classic queue.")),
+      { concurrency: 1, capacityPerSecond: 20_000, latencyMs: 2, ...automaticRestart },
+      estimate("20,000 messages/s, the same as a classic queue.")),
     preset("mqtt-broker", "MQTT broker",
-      { concurrency: 4, capacityPerSecond: 100_000, latencyMs: 1, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 }, estimate("25,000 messages/s per core.")),
+      { concurrency: 4, capacityPerSecond: 100_000, latencyMs: 1, ...automaticRestart },
+      estimate("25,000 messages/s per core.")),
     preset("google-pub-sub-exactly-once", "Google Pub/Sub, exactly once",
       { productId: "google-pub-sub", billing: "requests", deliveryGuarantee: "exactly-once", deduplicationMs: 30,
         promisedAvailability: 0.9995 }, estimate("Exactly-once delivery adds 30 ms per acknowledgment.")),

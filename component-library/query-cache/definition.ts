@@ -12,7 +12,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
 import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
@@ -34,15 +34,9 @@ const settings = v.intersect([
     hitRatio: 0.5,
     memoryBytes: 1_000_000_000,
     objectBytes: 5000,
-    skew: 0.8,
     sources: {
       hitRatio: estimate("50%, because whole queries repeat less often than single objects."),
       memory: estimate("1 GB for cached results."),
-      skew: published(
-        "Web requests follow Zipf's law with exponents from 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
-        "secondary",
-        "1999",
-      ),
     },
   }),
   v.object({
@@ -75,7 +69,6 @@ export default defineKind({
     "heimdall",
     "snowflake result cache",
   ],
-  version: 1,
   settings,
   cost: managedCacheCost,
   serving: servingOf,
@@ -87,8 +80,7 @@ export default defineKind({
       writesUpdateEntries: true,
     }),
   edges: readThroughEdges,
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   rules: cacheRules,
   caption: (settings) =>
     joinClauses(

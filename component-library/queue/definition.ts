@@ -4,9 +4,9 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
   acknowledgeWithGuarantee,
   brokerPartitioning,
-  effectiveMaxReceives,
+  messageLogOf,
 } from "#src/core/component-api/delivery-guarantee.ts";
-import { preset } from "#src/core/component-api/preset.ts";
+import { automaticRestart, preset } from "#src/core/component-api/preset.ts";
 import { messageRules } from "#src/core/component-api/rules/broker/broker-rules.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
@@ -15,6 +15,8 @@ import { settings } from "./settings.ts";
 import { deriveSqsFifo, sqsFifoOf } from "./sqs-fifo.ts";
 
 const createTaskMs = 30;
+
+const sqsDefaults = { promisedAvailability: 0.999, retentionHours: 96, maxMessageBytes: 1_048_576 };
 
 export default defineKind({
   id: "queue",
@@ -38,7 +40,6 @@ export default defineKind({
     "event queue",
     "priority queue",
   ],
-  version: 1,
   settings,
   derive: deriveSqsFifo,
   managedService: sqsFifoOf,
@@ -46,27 +47,13 @@ export default defineKind({
   serving: servingOf,
   visit: (context) => acknowledgeWithGuarantee(context, "one"),
   edges: () => ({ incomingMode: "asynchronous" }),
-  messageLog: ({
-    maxMessages,
-    whenFull,
-    retentionHours,
-    visibilityTimeoutMs,
-    maxReceives,
-    deliveryGuarantee,
-    deliveryDelayMs,
-    ...serving
-  }) => ({
-    partitionShares: null,
-    rebalancePauseMs: 0,
-    retentionMs: retentionHours === null ? null : retentionHours * 3_600_000,
-    maxMessages,
+  messageLog: ({ whenFull, deliveryDelayMs, ...settings }) => ({
+    ...messageLogOf(settings),
     ...(whenFull !== "not-stated" && { whenFull }),
-    visibilityTimeoutMs,
-    maxReceives: effectiveMaxReceives({ deliveryGuarantee }, maxReceives),
     deliveryDelayMs,
-    ...(serving.productId === "google-cloud-tasks" && {
+    ...(settings.productId === "google-cloud-tasks" && {
       // A low dispatch rate raises `latencyMs` to the service time, which producers don't wait for.
-      acceptMs: serving.latencyMs * Math.min(1, createTaskMs / serviceTimeMs(serving)),
+      acceptMs: settings.latencyMs * Math.min(1, createTaskMs / serviceTimeMs(settings)),
     }),
   }),
   rules: messageRules,
@@ -79,32 +66,29 @@ export default defineKind({
   // biome-ignore format: a table
   presets: [
     preset("rabbitmq-classic-queue", "RabbitMQ classic queue",
-      { capacityPerSecond: 20_000, latencyMs: 2, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1,
+      { capacityPerSecond: 20_000, latencyMs: 2, ...automaticRestart,
         messageCopies: 1 },
       published("Since RabbitMQ 4.0, classic queues aren't replicated. Unacknowledged messages are redelivered after 30 minutes. 20,000 messages/s per queue on one core is an estimate.", "vendor", "2026-08")),
     preset("rabbitmq-quorum-queue", "RabbitMQ quorum queue",
-      { capacityPerSecond: 10_000, latencyMs: 5, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1,
+      { capacityPerSecond: 10_000, latencyMs: 5, ...automaticRestart,
         maxReceives: 20 },
       published("A RabbitMQ quorum queue drops or dead-letters a message after 20 deliveries. Unacknowledged messages are redelivered after 30 minutes. RabbitMQ documents 30,000 messages/s of 1 kB on three nodes, or 10,000 per node.", "vendor", "2026-08")),
     preset("amazon-sqs", "Amazon SQS",
-      { billing: "requests", concurrency: 1000, capacityPerSecond: 80_000, latencyMs: 12.5, promisedAvailability: 0.999,
-        retentionHours: 96, maxMessageBytes: 1_048_576, maxInFlight: 120_000 },
+      { billing: "requests", concurrency: 1000, capacityPerSecond: 80_000, latencyMs: 12.5, ...sqsDefaults,
+        maxInFlight: 120_000 },
       published("Amazon SQS defaults to a 30 s visibility timeout and 4-day retention, and allows about 120,000 in-flight messages. A published test measured a p99 of 8 to 15 ms. A concurrency of 1,000 gives 80,000 messages/s.", "vendor", "2023-05")),
     preset("amazon-sqs-1-minute-delay-queue", "Amazon SQS, 1-minute delay queue",
-      { productId: "amazon-sqs", billing: "requests", deliveryDelayMs: 60_000, promisedAvailability: 0.999,
-        retentionHours: 96, maxMessageBytes: 1_048_576, maxInFlight: 120_000 },
+      { productId: "amazon-sqs", billing: "requests", deliveryDelayMs: 60_000, ...sqsDefaults, maxInFlight: 120_000 },
       published("An Amazon SQS delay queue postpones delivery by up to 15 minutes. Other values match the Amazon SQS preset.", "vendor", "2023-05"),
       { formerTitles: ["Amazon SQS, delay queue of a minute"] }),
     preset("amazon-sqs-fifo", "Amazon SQS FIFO",
-      { managedService: "sqs-fifo", promisedAvailability: 0.999,
-        retentionHours: 96, maxMessageBytes: 1_048_576, orderKey: "kept" },
+      { managedService: "sqs-fifo", ...sqsDefaults, orderKey: "kept" },
       published("Amazon SQS FIFO allows 300 req/s per API action, or more with many groups in high-throughput mode. It has a 5-minute deduplication window, a 30 s visibility timeout, and ordering per message group. The 20 ms latency is an estimate.", "vendor", "2023-05")),
     preset("amazon-sqs-fifo-in-batches-of-10", "Amazon SQS FIFO, in batches of 10",
-      { managedService: "sqs-fifo", messagesPerCall: 10, promisedAvailability: 0.999,
-        retentionHours: 96, maxMessageBytes: 1_048_576, orderKey: "kept" },
+      { managedService: "sqs-fifo", messagesPerCall: 10, ...sqsDefaults, orderKey: "kept" },
       published("Amazon SQS FIFO allows 300 req/s of 10 messages each, or more with many groups in high-throughput mode. It has a 5-minute deduplication window, a 30 s visibility timeout, and ordering per message group. The 20 ms latency is an estimate.", "vendor", "2023-05")),
     preset("activemq", "ActiveMQ, stored on disk",
-      { capacityPerSecond: 5000, latencyMs: 5, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1 },
+      { capacityPerSecond: 5000, latencyMs: 5, ...automaticRestart },
       estimate("5,000 messages/s, each written to disk before acknowledgment.")),
     preset("amazon-mq-for-rabbitmq", "Amazon MQ for RabbitMQ",
       { productId: "rabbitmq-quorum-queue", hosting: "amazon-mq", instances: 3 }),
@@ -117,12 +101,12 @@ export default defineKind({
         promisedAvailability: 0.999 },
       published("Google Cloud Tasks dispatches 500 tasks/s per queue and retains tasks for 31 days. The 30 ms latency is an estimate.", "vendor", "2026-12")),
     preset("redis-list-or-sidekiq", "Redis list or Sidekiq",
-      { capacityPerSecond: 80_000, latencyMs: 0.3, mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1,
+      { capacityPerSecond: 80_000, latencyMs: 0.3, ...automaticRestart,
         deliveryGuarantee: "at-most-once" },
       estimate("Two Redis operations per job. If a worker crashes, its in-flight jobs are lost.")),
     preset("ibm-mq", "IBM MQ, persistent",
-      { concurrency: 8, capacityPerSecond: 10_000, latencyMs: 5, mtbfHours: 4380, mttrMinutes: 5,
-        commonCauseShare: 0.1 }, estimate("10,000 messages/s on eight cores, each written to a log.")),
+      { concurrency: 8, capacityPerSecond: 10_000, latencyMs: 5, ...automaticRestart },
+      estimate("10,000 messages/s on eight cores, each written to a log.")),
     preset("managed-queue", "Managed queue",
       { latencyMs: 20, concurrency: 2000, capacityPerSecond: 100_000, billing: "requests",
         promisedAvailability: 0.999 },

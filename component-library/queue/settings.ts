@@ -8,6 +8,7 @@ import {
   estimate,
   notSetChoice,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
 } from "#src/core/design/setting-builders.ts";
@@ -33,12 +34,9 @@ const serving = machineOrServiceSettings(2, ["machines", "requests"], {
 const messages = v.object({
   maxMessages: optionalQuantity({
     title: "Max queue length",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 1e15,
-    integer: true,
     help: "Maximum number of messages, used to compute when a backlog fills the queue. If not set, the queue is unbounded.",
-    source: byDefinition,
     group: "Messages",
     advanced: true,
   }),
@@ -52,7 +50,6 @@ const messages = v.object({
       { value: "wait", title: "Block producers" },
     ],
     help: "Requires a max queue length. Rejecting fails the producer's request, dropping loses the message silently, and blocking applies backpressure. If not set, the analysis lets the backlog grow and the simulator rejects.",
-    source: byDefinition,
     group: "Messages",
     advanced: true,
   }),
@@ -73,7 +70,6 @@ const messages = v.object({
     minimum: 0.001,
     maximum: 1e6,
     help: "Older messages are deleted. This determines when a backlog starts losing messages. If not set, messages never expire.",
-    source: byDefinition,
     group: "Messages",
     advanced: true,
   }),

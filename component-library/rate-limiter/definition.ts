@@ -14,7 +14,7 @@ import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { burstSetting, limiterPolicySetting, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { choice, defined, estimate, published, quantity, toggle } from "#src/core/design/setting-builders.ts";
 
 const group = "Rate limit";
@@ -25,12 +25,9 @@ const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 80000,
     latencyMs: 0.5,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("80,000 req/s, the same as an in-memory store with one counter operation per request."),
       latency: estimate("0.5 ms for a round trip to a shared counter in the same zone."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
@@ -106,19 +103,17 @@ export default defineKind({
     "sliding log of a second",
     "sliding counter of a minute",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   /** Routes admitted requests by journey, or returns to the caller if there's no target. */
   visit: (context) => serveThenRoute(context, "by-journey"),
-  edges: (config) => ({ incomingMode: "synchronous", admission: "asks", quotaPolicy: rateLimitOf(config).policy }),
+  edges: (config) => ({ admission: "asks", quotaPolicy: rateLimitOf(config).policy }),
   rateLimit: rateLimitOf,
   routing: () => "random",
   detectionMs: detectionMsOf,
   returnMs: rejoinMsOf,
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   caption: ({ instances, rateLimitPerSecond, limiterPolicy }) =>
     joinClauses(
       instances > 1 && formatUnits(instances, "instance"),

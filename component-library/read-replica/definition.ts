@@ -9,7 +9,7 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { ownWritesVisible } from "#src/core/component-api/sharding.ts";
 import { diskAndMemorySettings, storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
+import { estimate, published, toggle } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
@@ -33,7 +33,6 @@ const settings = v.intersect([
       title: "Failover only",
       default: false,
       help: "The replica applies writes and can be promoted, but its primary sends it no reads.",
-      source: byDefinition,
       group: "Shards and replicas",
     }),
     ownWritesVisible,
@@ -61,12 +60,11 @@ export default defineKind({
     "cascading",
     "cloud sql",
   ],
-  version: 1,
   settings,
   cost: (settings, use) => replicaCost(settings.hosting, databaseCost(settings, use)),
   serving: servingOf,
   /** Serves reads. Replicated writes are applied and forwarded to cascading replicas. */
-  visit: (context) => serveAndReplicate(context, false),
+  visit: serveAndReplicate,
 
   data: (settings) => storageSpecOf(settings, settings.instances, null),
   reliability: (settings) =>

@@ -3,7 +3,7 @@ import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { outageSettings, zones } from "#src/core/component-api/outage-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { byDefinition, choice, defined, estimate } from "#src/core/design/setting-builders.ts";
+import { choice, defined, estimate } from "#src/core/design/setting-builders.ts";
 
 const settings = v.object({
   zones,
@@ -24,7 +24,6 @@ const settings = v.object({
       { value: "active-active", title: "Active-active" },
     ],
     help: "Sets the typical RTO and RPO. By default, they're inferred from the other regions, or else from database backups. Availability depends only on the diagram.",
-    source: byDefinition,
     group: "Failure",
   }),
 });
@@ -49,12 +48,9 @@ export default defineKind({
     "us-east-1",
     "geo-redundancy",
   ],
-  version: 1,
   settings,
   cost: () =>
     noCost("The region itself costs nothing. Its components and cross-region connections are billed individually."),
-  serving: null,
-  visit: null,
   reliability: (settings) => ({
     mtbfHours: settings.mtbfHours,
     mttrMinutes: settings.mttrMinutes,

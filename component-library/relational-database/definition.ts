@@ -5,7 +5,7 @@ import { sqlProducts } from "#src/core/component-api/deployment/database-product
 import { product } from "#src/core/component-api/deployment/product.ts";
 import { partitionedBy, splitsRanges } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, standbyReliability, toReplica } from "#src/core/component-api/replication.ts";
+import { standbyReliability, storeFailover, toReplica } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
@@ -69,7 +69,6 @@ export default defineKind({
   role: "store",
   summary: "A relational database primary that serves reads, accepts all writes, and replicates them.",
   keywords: ["database", "sql", "primary", "db", "db2", "multi-primary", "multi-az", "innodb"],
-  version: 1,
   settings,
   derive: deriveSpanner,
   managedService: spannerOf,
@@ -78,7 +77,7 @@ export default defineKind({
   visit,
   fixedInstances: "One primary handles all writes. Scale up first, then add replicas for reads and shards for writes.",
   failover: (settings, replicas) => {
-    const times = failoverOf(settings, settings.standbys + replicas);
+    const times = storeFailover(settings, replicas);
     if (times === null || settings.manualPromotionMinutes === 0) return times;
     const manual = { ...times, manualMs: times.promotionMs + settings.manualPromotionMinutes * 60_000 };
     return settings.standbys > 0 ? manual : toReplica(manual);

@@ -1,5 +1,13 @@
 import * as v from "valibot";
-import { byDefinition, choice, estimate, published, quantity, toggle } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  published,
+  quantity,
+  ratioRange,
+  toggle,
+} from "#src/core/design/setting-builders.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 const commonOptions = { group: "Index types", advanced: true } as const;
@@ -9,10 +17,8 @@ function readRatioSetting(title: string, help: string) {
     ...commonOptions,
     title,
     help,
-    unit: "ratio",
+    ...ratioRange,
     default: 0,
-    minimum: 0,
-    maximum: 1,
     source: byDefinition,
   });
 }
@@ -50,7 +56,6 @@ export const indexSettings = v.object({
     title: "Index on the non-leading column",
     default: false,
     help: "Supports non-leading column queries. Adds the cost of one index to every write.",
-    source: byDefinition,
   }),
   textReadRatio: readRatioSetting(
     "Full-text queries",

@@ -1,6 +1,12 @@
 import * as v from "valibot";
 import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
-import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import {
+  contentOf,
+  contentSettings,
+  hitRatioOf,
+  readThroughEdges,
+  serveFromCache,
+} from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -22,12 +28,7 @@ import {
   upstreamHint,
   upstreamSettings,
 } from "#src/core/component-api/upstream-settings.ts";
-import {
-  dispatchOf,
-  parallelReliability,
-  routingPolicy,
-  serveOrFetch,
-} from "#src/core/component-api/visit-programs.ts";
+import { dispatchOf, restartReliability, routingPolicy } from "#src/core/component-api/visit-programs.ts";
 import { byDefinition, estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
@@ -35,8 +36,6 @@ export const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 60_000,
     latencyMs: 0.1,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: published(
         "nginx reported 40,207 req/s per core with TLS and 1 kB responses. The default assumes 15,000 per core on 4 cores.",
@@ -44,22 +43,15 @@ export const settings = v.intersect([
         "2017",
       ),
       latency: estimate("An estimated 0.1 ms. Proxies forward requests in well under 1 ms."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   contentSettings({
     hitRatio: 0,
     memoryBytes: 1_000_000_000,
     objectBytes: 20_000,
-    skew: 0.8,
     sources: {
       hitRatio: byDefinition,
       memory: estimate("1 GB for cached responses."),
-      skew: published(
-        "Web requests follow Zipf's law with exponents from 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
-        "secondary",
-        "1999",
-      ),
     },
   }),
   v.object({
@@ -78,25 +70,20 @@ export default defineKind({
   role: "cache",
   summary: "Terminates TLS in front of a service and can cache its responses.",
   keywords: ["proxy", "squid", "tls", "envoy", "haproxy", "traefik", "apache", "tls termination", "ssl", "http cache"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
-  visit: (context) => serveOrFetch(context, context.hitRatio ?? hitRatioOf(context.settings)),
+  visit: serveFromCache,
   hitRatio: hitRatioOf,
-  content: (settings) => contentOf(settings),
+  content: contentOf,
   edges: (config) => ({
-    incomingMode: "synchronous",
-    cacheAside: false,
-    writes: "through",
-    servesStale: config.servesStaleOnFailure,
+    ...readThroughEdges(config),
     ...upstreamHint(config),
   }),
   routing: ({ policy }) => (policy === "random" ? null : dispatchOf(policy)),
   detectionMs: (config) => (config.healthCheckIntervalMs > 0 ? proxyDetectionMs(config) : null),
   returnMs: rejoinMsOf,
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   rules: [...cacheRules, ...proxyRules, gatewayTimeoutRule],
   caption: ({ instances, hitRatio }) =>
     joinClauses(formatUnits(instances, "instance"), hitRatio !== 0 && formatHitRate(hitRatio)),

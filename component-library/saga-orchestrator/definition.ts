@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { commonSlas, parallelReliability, withProbability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -26,7 +26,6 @@ export default defineKind({
     "eventuate",
     "orchestration",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
@@ -61,12 +60,6 @@ export function visit(context: VisitContext<SagaOrchestratorSettings>): Program 
   const { compensatedRatio } = context.settings;
   const steps = context.callsInOrder();
   if (context.operation === "read" || compensatedRatio === 0) return context.serve(steps);
-  const compensation: Program = {
-    op: "choice",
-    options: [
-      { probability: compensatedRatio, step: context.callsInOrder() },
-      { probability: 1 - compensatedRatio, step: context.nothing() },
-    ],
-  };
+  const compensation = withProbability(compensatedRatio, context.callsInOrder(), context.nothing());
   return context.serve(context.sequence(steps, compensation));
 }

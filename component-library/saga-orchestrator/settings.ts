@@ -1,28 +1,23 @@
 import * as v from "valibot";
 import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, quantity } from "#src/core/design/setting-builders.ts";
+import { estimate, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {
     concurrency: 50,
     capacityPerSecond: 2500,
     latencyMs: 20,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("2,500 sagas/s, with state saved after every step."),
       latency: estimate("20 ms of orchestration time for a few durable steps."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
     compensatedRatio: quantity({
       title: "Compensation rate",
-      unit: "ratio",
+      ...ratioRange,
       default: 0.01,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of writes that must be undone, for example because of insufficient stock or funds. Compensation calls every step again.",
       source: estimate("1% is a placeholder. Replace it with your own rate."),
       group: "Saga",

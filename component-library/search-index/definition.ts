@@ -3,7 +3,7 @@ import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import { standbyReliability, storeFailover } from "#src/core/component-api/replication.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
@@ -31,20 +31,19 @@ export default defineKind({
   role: "store",
   summary: "A sharded index for full-text and field search.",
   keywords: ["full-text", "search engine", "inverted index", "vector search", "geospatial search", "vector database"],
-  version: 1,
   settings,
   derive: vectorDataSize,
   cost: databaseCost,
   serving: servingOf,
-  edges: () => ({ incomingMode: "synchronous", hasDistinctData: true }),
+  edges: () => ({ hasDistinctData: true }),
   /** A query runs on one node or fans out to several. A write is indexed and then replicated. */
   visit: (context) => {
     const fanOut = Math.min(context.settings.shardsAsked, context.settings.instances);
     if (context.operation === "read" && fanOut > 1) return context.serve(context.callsInOrder(), fanOut);
-    return serveAndReplicate(context, context.settings.replication === "synchronous", context.settings.writeWork);
+    return serveAndReplicate(context);
   },
 
-  failover: (settings, replicas) => failoverOf(settings, settings.standbys + replicas),
+  failover: storeFailover,
   data: (settings) => storageSpecOf(settings, 1, "slots"),
   scatteredReads: ({ shardsAsked }) => ({ shareOfReads: 1, shardsAsked }),
   partitioning: (settings) => partitionedBy(settings, Math.floor(settings.instances / settings.shardsAsked)),

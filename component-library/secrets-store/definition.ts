@@ -1,12 +1,11 @@
 import * as v from "valibot";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import { leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
-import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
+import { failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
@@ -25,7 +24,7 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
+    members: membersSetting,
     ...failoverSettings({
       failureDetectionMs: 2500,
       promotionMs: 5000,
@@ -37,6 +36,8 @@ const settings = v.intersect([
   }),
   rateLimitSettings,
 ]);
+
+const managedStore = { billing: "requests", members: 1, concurrency: 1000, capacityPerSecond: 20_000, latencyMs: 50 };
 
 export default defineKind({
   id: "secrets-store",
@@ -55,7 +56,6 @@ export default defineKind({
     "hsm",
     "encryption keys",
   ],
-  version: 1,
   settings,
   cost: machineOrManagedCost(({ reads, writes }) => ({
     uses: [requestsOf("secret-request", reads + writes)],
@@ -65,30 +65,24 @@ export default defineKind({
   visit: serveThenCall,
   rateLimit: rateLimitOf,
   quorum: ({ members }) => majorityOf(members),
-  failover: (settings) => failoverOf(settings, leaderStandbyCount(settings)),
-  reliability: (settings) =>
-    majorityReliability(settings, "Estimate: two crashes per member per year. A majority must be up."),
-  caption: ({ members }) => formatUnits(members, "member"),
+  ...leaderElection,
   // biome-ignore format: a table
   presets: [
     preset("hashicorp-vault-3-members", "HashiCorp Vault, 3 members", {}, defined("Uses the default settings.")),
     preset("hashicorp-vault-5-members", "HashiCorp Vault, 5 members", { members: 5 },
       defined("Five members with default settings.")),
     preset("aws-secrets-manager", "AWS Secrets Manager",
-      { billing: "requests", members: 1, concurrency: 1000, capacityPerSecond: 20_000, latencyMs: 50,
-        rateLimitPerSecond: 10_000, burst: 1000, promisedAvailability: 0.999 },
+      { ...managedStore, rateLimitPerSecond: 10_000, burst: 1000, promisedAvailability: 0.999 },
       published("AWS Secrets Manager allows 10,000 reads/s since March 2025. The 50 ms latency is an estimate.", "vendor", "2025-03")),
     preset("aws-kms", "AWS KMS",
       { billing: "requests", members: 1, concurrency: 2000, capacityPerSecond: 40_000, latencyMs: 50,
         rateLimitPerSecond: 20_000, burst: 1000, promisedAvailability: 0.999 },
       published("AWS KMS allows 100,000 operations/s in the largest regions and 20,000 elsewhere (public quota list). This preset uses 20,000. The 50 ms latency is an estimate.", "secondary", "2025")),
     preset("azure-key-vault", "Azure Key Vault",
-      { billing: "requests", members: 1, concurrency: 1000, capacityPerSecond: 20_000, latencyMs: 50,
-        rateLimitPerSecond: 400, burst: 400, promisedAvailability: 0.9999 },
+      { ...managedStore, rateLimitPerSecond: 400, burst: 400, promisedAvailability: 0.9999 },
       published("Azure Key Vault allows 4,000 transactions per 10 s per vault. The 50 ms latency is an estimate.", "vendor", "2026-12")),
     preset("google-secret-manager", "Google Secret Manager",
-      { billing: "requests", members: 1, concurrency: 1000, capacityPerSecond: 20_000, latencyMs: 50,
-        rateLimitPerSecond: 1500, burst: 1500, promisedAvailability: 0.9995 },
+      { ...managedStore, rateLimitPerSecond: 1500, burst: 1500, promisedAvailability: 0.9995 },
       published("Google Secret Manager allows 90,000 reads/min per project. The 50 ms latency is an estimate.", "vendor", "2026-12")),
   ],
 });

@@ -3,14 +3,13 @@ import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { byDefinition, defined, text } from "#src/core/design/setting-builders.ts";
+import { defined, text } from "#src/core/design/setting-builders.ts";
 
 const settings = v.object({
   allows: text({
     title: "Allowed traffic",
     default: "",
     help: "A free-text description of the allowed sources and ports.",
-    source: byDefinition,
     group: "Security group",
   }),
   ...optionalOutageSettings("security group"),
@@ -35,11 +34,8 @@ export default defineKind({
     "nacl",
     "network acl",
   ],
-  version: 1,
   settings,
   cost: () => noCost("Security groups are free."),
-  serving: null,
-  visit: null,
   reliability: groupReliability,
   caption: ({ allows }) => (allows.trim() === "" ? "security group" : `allows ${allows}`),
   // biome-ignore format: a table

@@ -3,7 +3,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { parallelReliability, serveThenCall, withProbability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { deriveFunction, functionCaption, functionCost, functionServiceOf } from "./function-service.ts";
@@ -16,7 +16,6 @@ export default defineKind({
   role: "server",
   summary: "Runs on demand with one request per instance. New instances incur a cold start.",
   keywords: ["function", "faas", "function as a service", "cold start"],
-  version: 1,
   settings,
   derive: deriveFunction,
   managedService: functionServiceOf,
@@ -70,12 +69,6 @@ export default defineKind({
 export function visit(context: VisitContext<ServerlessFunctionSettings>): Program {
   const { coldRatio, coldStartMs } = context.settings;
   if (coldRatio === 0 || coldStartMs === 0) return serveThenCall(context);
-  const coldStart: Program = {
-    op: "choice",
-    options: [
-      { probability: coldRatio, step: context.pause(coldStartMs, 0) },
-      { probability: 1 - coldRatio, step: context.nothing() },
-    ],
-  };
+  const coldStart = withProbability(coldRatio, context.pause(coldStartMs, 0), context.nothing());
   return context.serve(context.sequence(coldStart, context.callsInOrder()));
 }

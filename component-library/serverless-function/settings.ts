@@ -11,8 +11,11 @@ import {
   notSetChoice,
   nullableDerivedQuantity,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
+  ratioRange,
+  timeoutRange,
 } from "#src/core/design/setting-builders.ts";
 import { coldStartRatio } from "./cold-starts.ts";
 
@@ -52,10 +55,8 @@ export const defaultRatePerInstance = 10;
 const limitSettings = v.object({
   longestRunMs: quantity({
     title: "Max execution time",
-    unit: "ms",
+    ...timeoutRange,
     default: 900_000,
-    minimum: 1,
-    maximum: 1e9,
     help: "The provider terminates longer invocations. This doesn't affect metrics, but a function that's too slow is reported as a risk.",
     source: published(
       "AWS Lambda terminates a function after at most 15 minutes. Managed Instances allow 90 minutes for async invocations.",
@@ -89,17 +90,14 @@ const memorySettings = v.object({
     minimum: 0.01,
     maximum: 1000,
     help: "Bills the time that containers are active, as Cloud Run does, instead of each request's duration. Affects only cost.",
-    source: byDefinition,
     group: "Cost",
     advanced: true,
   }),
   requestsPerContainer: quantity({
     title: "Concurrent requests per container",
-    unit: "count",
+    ...positiveCount,
     default: 80,
-    minimum: 1,
     maximum: 1e6,
-    integer: true,
     help: "Requests that share one container's billed time. Applies only if you set the vCPUs per container.",
     source: published("Cloud Run's default for one vCPU.", "vendor", "2026-12"),
     group: "Cost",
@@ -135,10 +133,8 @@ const coldStarts = v.object({
   }),
   coldRatio: derivedQuantity({
     title: "Cold start ratio",
-    unit: "ratio",
+    ...ratioRange,
     typicalValue: defaultColdRatio,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of requests that start a new instance. If not set, it's computed from the request rate.",
     source: estimate("Without a request rate, assumes 0.5%. One team reported 0.3% of invocations."),
     group,
@@ -149,7 +145,6 @@ const coldStarts = v.object({
     minimum: 0,
     maximum: 1e9,
     help: "The rate used to compute the cold start ratio. If not set, it's the function's rate at peak load.",
-    source: byDefinition,
     group,
   }),
   idleMinutes: quantity({
@@ -198,17 +193,13 @@ const serviceSettings = v.object({
       { value: "arm", title: "Arm" },
     ],
     help: "On AWS Lambda, Arm costs 20% less per GB-second.",
-    source: byDefinition,
     ...managedField,
   }),
   reservedConcurrency: optionalQuantity({
     title: "Reserved concurrency",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 1e6,
-    integer: true,
     help: "Limits this function's concurrent executions, and takes them out of the regional quota. If not set, it uses that quota.",
-    source: byDefinition,
     ...managedField,
   }),
   provisionedConcurrency: quantity({

@@ -16,20 +16,18 @@ import {
 } from "#src/core/component-api/upstream-settings.ts";
 import {
   dispatchOf,
-  parallelReliability,
+  restartReliability,
   routingPolicy,
   serveThenRoute,
 } from "#src/core/component-api/visit-programs.ts";
 import { breakerOf, breakerSettings } from "#src/core/design/circuit-breaker.ts";
-import { byDefinition, defined, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
+import { defined, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineSettings(2, {
     concurrency: 2,
     capacityPerSecond: 4000,
     latencyMs: 1.5,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: published(
         "Istio 1.24, Performance and Scalability: a proxy with two worker threads uses 0.2 cores per 1,000 req/s. The default assumes 4,000 req/s on two cores.",
@@ -37,7 +35,6 @@ const settings = v.intersect([
         "2026-12",
       ),
       latency: estimate("1.5 ms per hop. Istio reports a p90 of a few milliseconds through two proxies."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
@@ -46,7 +43,6 @@ const settings = v.intersect([
       title: "Circuit breaker on outgoing calls",
       default: false,
       help: "Applies the circuit breaker below to every outgoing connection that doesn't define one.",
-      source: byDefinition,
       group: "Circuit breaker",
     }),
     ...breakerSettings,
@@ -72,21 +68,18 @@ export default defineKind({
   role: "router",
   summary: "A sidecar that encrypts a service's calls and load balances them across target instances.",
   keywords: ["envoy", "sidecar", "mtls", "mesh", "ztunnel"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: (context) => serveThenRoute(context, "by-journey"),
   edges: (settings) => ({
-    incomingMode: "synchronous",
     ...(settings.breaksCircuits ? { outgoingBreaker: breakerOf(settings) } : {}),
     ...upstreamHint(settings),
   }),
   routing: ({ policy }) => dispatchOf(policy),
   detectionMs: proxyDetectionMs,
   returnMs: rejoinMsOf,
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   rules: proxyRules,
   caption: ({ instances, policy }) => joinClauses(formatUnits(instances, "instance"), policy),
   // biome-ignore format: a table

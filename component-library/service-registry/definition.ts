@@ -1,14 +1,18 @@
 import * as v from "valibot";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
+import {
+  etcdFailover,
+  leaderElection,
+  majorityReliability,
+  membersSetting,
+} from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
+import { majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { choice, defined, estimate } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
   machineSettings(2, {
@@ -24,7 +28,7 @@ const settings = v.intersect([
     },
   }),
   v.object({
-    members: membersSetting(3),
+    members: membersSetting,
     agreement: choice({
       title: "Consistency",
       default: "majority",
@@ -33,17 +37,9 @@ const settings = v.intersect([
         { value: "any", title: "Any member: can be stale" },
       ],
       help: "Consul, etcd, and ZooKeeper require a majority of members to be up. Eureka requires only one, but can return stale data.",
-      source: byDefinition,
       group: "Replication",
     }),
-    ...failoverSettings({
-      failureDetectionMs: 1000,
-      promotionMs: 500,
-      sources: {
-        detection: published("etcd starts an election after 1 s without a heartbeat.", "vendor", "2026-12"),
-        promotion: estimate("An election takes 0.5 s on average."),
-      },
-    }),
+    ...etcdFailover,
   }),
 ]);
 
@@ -64,17 +60,16 @@ export default defineKind({
     "registration",
     "naming",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
   visit: serveThenCall,
+  ...leaderElection,
   quorum: ({ members, agreement }) => (agreement === "majority" ? majorityOf(members) : null),
-  failover: (settings) =>
-    settings.agreement === "majority" ? failoverOf(settings, leaderStandbyCount(settings)) : null,
+  failover: (settings) => (settings.agreement === "majority" ? leaderElection.failover(settings) : null),
   reliability: (settings) =>
     settings.agreement === "majority"
-      ? majorityReliability(settings, "Estimate: two crashes per member per year. A majority must be up.")
+      ? majorityReliability(settings)
       : {
           mtbfHours: settings.mtbfHours,
           mttrMinutes: settings.mttrMinutes,
@@ -82,7 +77,6 @@ export default defineKind({
           unitsNeeded: 1,
           source: "Estimate: two crashes per member per year. One member must be up.",
         },
-  caption: ({ members }) => formatUnits(members, "member"),
   // biome-ignore format: a table
   presets: [
     preset("consul", "Consul, 3 servers", { capacityPerSecond: 5000, latencyMs: 10 },

@@ -6,7 +6,7 @@ import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { dispatchOf, parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import { dispatchOf, restartReliability, withProbability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { type ShardRouterSettings, settings } from "./settings.ts";
@@ -31,7 +31,6 @@ export default defineKind({
     "by the place of the user",
     "by a directory",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,
@@ -43,8 +42,7 @@ export default defineKind({
     settings.policy === "hash" && settings.partitioning === "hash" ? keySpreadOf(settings, null) : null,
   detectionMs: detectionMsOf,
   returnMs: rejoinMsOf,
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   caption: ({ instances, policy }) => joinClauses(formatUnits(instances, "instance"), policy),
   // biome-ignore format: a table
   presets: [
@@ -85,13 +83,7 @@ export function visit(context: VisitContext<ShardRouterSettings>): Program {
   const scatterFraction = context.operation === "write" ? 0 : scatterGatherRatio(context.settings);
   if (scatterFraction === 0) return serve(context.routeToOne(policy));
   if (scatterFraction === 1) return serve(context.callAll());
-  return serve({
-    op: "choice",
-    options: [
-      { probability: scatterFraction, step: context.callAll() },
-      { probability: 1 - scatterFraction, step: context.routeToOne(policy) },
-    ],
-  });
+  return serve(withProbability(scatterFraction, context.callAll(), context.routeToOne(policy)));
 }
 
 /**

@@ -5,21 +5,26 @@ import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/h
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, notSetChoice, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  durationRange,
+  estimate,
+  notSetChoice,
+  quantity,
+  ratioRange,
+} from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {
     concurrency: 4,
     capacityPerSecond: 40_000,
     latencyMs: 0.3,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate(
         "10,000 req/s per core to parse the key and forward, compared with 15,000 for a plain TLS proxy.",
       ),
       latency: estimate("0.3 ms to find the shard and forward the request."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
@@ -36,7 +41,6 @@ export const settings = v.intersect([
         { value: "directory", title: "Directory" },
       ],
       help: "Hashing balances load but scatters range reads. The other strategies preserve key locality and split load by connection weight. A directory adds a lookup to each request.",
-      source: byDefinition,
       group: "Routing",
     }),
     keyPlacement: choice({
@@ -48,16 +52,13 @@ export const settings = v.intersect([
         { value: "slots", title: "Consistent (ring, slots, or ranges)" },
       ],
       help: "Determines how many keys move when you add a shard to n shards: n / (n + 1) with modulo, or 1 / (n + 1) with consistent placement. It doesn't affect latency.",
-      source: byDefinition,
       group: "Routing",
       advanced: true,
     }),
     rangeReadRatio: quantity({
       title: "Range reads",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of reads that request a key range. They query all shards under hash partitioning, and one shard otherwise.",
       source: byDefinition,
       group: "Routing",
@@ -65,10 +66,8 @@ export const settings = v.intersect([
     }),
     directoryMs: quantity({
       title: "Directory lookup latency",
-      unit: "ms",
+      ...durationRange,
       default: 0.5,
-      minimum: 0,
-      maximum: 1e9,
       help: "Added to every request under directory partitioning.",
       source: estimate(
         "0.5 ms for a same-zone round trip to an in-memory directory. It's near 0 if the router caches the directory.",
@@ -78,10 +77,8 @@ export const settings = v.intersect([
     }),
     scatterRatio: quantity({
       title: "Scatter-gather reads",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of reads with no shard key. They query all targets in parallel and wait for the slowest.",
       source: byDefinition,
       group: "Routing",

@@ -8,10 +8,10 @@ import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import {
   databaseFailover,
-  failoverOf,
   replicationWithStandbys,
   standbyReliability,
   standbys,
+  storeFailover,
 } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -66,15 +66,13 @@ export default defineKind({
     "vitess tablet",
     "oracle sharding",
   ],
-  version: 1,
   settings,
   cost: (settings, use) => databaseCost({ ...settings, shards: use.instances }, use),
   serving: servingOf,
-  visit: (context) =>
-    serveAndReplicate(context, context.settings.replication === "synchronous", context.settings.writeWork),
+  visit: serveAndReplicate,
 
-  failover: (settings, replicas) => failoverOf(settings, settings.standbys + replicas),
-  data: (settings) => storageSpecOf(settings),
+  failover: storeFailover,
+  data: storageSpecOf,
   partitioning: (settings) => partitionedBy({ ...settings, shards: settings.instances, instances: 1 }, 1),
   reliability: (settings) =>
     standbyReliability(

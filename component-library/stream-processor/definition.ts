@@ -8,7 +8,7 @@ import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, defined, estimate, optionalQuantity, published } from "#src/core/design/setting-builders.ts";
+import { defined, durationRange, estimate, optionalQuantity, published } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 
 const serving = machineSettings(4, {
@@ -31,11 +31,8 @@ const serving = machineSettings(4, {
 const outputSettings = v.object({
   resultIntervalMs: optionalQuantity({
     title: "Output interval",
-    unit: "ms",
-    minimum: 0,
-    maximum: 1e9,
+    ...durationRange,
     help: "The window, micro-batch, or checkpoint interval. Each result is delayed until the interval ends. If not set, results are emitted immediately.",
-    source: byDefinition,
     group: "Output",
   }),
 });
@@ -52,7 +49,6 @@ export default defineKind({
   role: "server",
   summary: "Continuously transforms, joins, and aggregates events.",
   keywords: ["etl", "window", "aggregation", "real-time analytics", "cep"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: (settings) => ({ ...servingOf(settings), ...autoscalingOf(settings), ...batchOf(settings) }),

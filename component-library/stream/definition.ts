@@ -11,7 +11,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
   acknowledgeWithGuarantee,
   brokerPartitioning,
-  effectiveMaxReceives,
+  messageLogOf,
 } from "#src/core/component-api/delivery-guarantee.ts";
 import { product } from "#src/core/component-api/deployment/product.ts";
 import { preset } from "#src/core/component-api/preset.ts";
@@ -46,6 +46,10 @@ function cost(settings: StreamSettings, use: MonthlyUsage): ComponentCost {
 /** Estimate: producers batch their messages, so a broker's work depends mostly on bytes. */
 const batchedLog = { byteShare: 0.875 };
 
+const kafkaDefaults = { retentionHours: 168, messageCopies: 3, maxMessageBytes: 1_048_576, sessionTimeoutMs: 45_000 };
+
+const kinesisDefaults = { promisedAvailability: 0.999, retentionHours: 24, maxMessageBytes: 1_048_576 };
+
 export default defineKind({
   id: "stream",
   title: "Stream",
@@ -53,7 +57,6 @@ export default defineKind({
   role: "broker",
   summary: "An ordered, partitioned log that each consumer group reads independently.",
   keywords: ["event log", "event stream", "topic", "nats jetstream", "commit log", "event"],
-  version: 1,
   settings,
   derive: deriveStream,
   managedService: managedStreamOf,
@@ -63,13 +66,10 @@ export default defineKind({
   /** Each outgoing connection is one consumer group. */
   visit: (context) => acknowledgeWithGuarantee(context, "each"),
   edges: () => ({ incomingMode: "asynchronous" }),
-  messageLog: ({ partitions, partitionSkew, rebalancePauseMs, retentionHours, deliveryGuarantee }) => ({
-    partitionShares: partitionFractions(partitions, partitionSkew),
-    rebalancePauseMs,
-    retentionMs: retentionHours === null ? null : retentionHours * 3_600_000,
-    maxMessages: null,
-    visibilityTimeoutMs: null,
-    maxReceives: effectiveMaxReceives({ deliveryGuarantee }, null),
+  messageLog: (settings) => ({
+    ...messageLogOf(settings),
+    partitionShares: partitionFractions(settings.partitions, settings.partitionSkew),
+    rebalancePauseMs: settings.rebalancePauseMs,
   }),
   rules: streamRules,
   partitioning: brokerPartitioning,
@@ -101,24 +101,19 @@ export default defineKind({
   // biome-ignore format: a table
   presets: [
     preset("kafka-3-brokers-1-kb-messages", "Kafka, 3 brokers, 1 kB messages",
-      { productId: "kafka", instances: 3, partitions: 12, retentionHours: 168, messageCopies: 3,
-        maxMessageBytes: 1_048_576, sessionTimeoutMs: 45_000 },
+      { productId: "kafka", instances: 3, partitions: 12, ...kafkaDefaults },
       published("Kafka defaults to 7-day retention, a 45 s consumer session timeout, and a 1 MiB message limit.", "secondary", "2026-08")),
     preset("kafka-3-brokers-10-kb-messages", "Kafka, 3 brokers, 10 kB messages",
-      { productId: "kafka", concurrency: 8, instances: 3, capacityPerSecond: 10_000, retentionHours: 168,
-        messageCopies: 3, maxMessageBytes: 1_048_576, sessionTimeoutMs: 45_000 },
+      { productId: "kafka", concurrency: 8, instances: 3, capacityPerSecond: 10_000, ...kafkaDefaults },
       estimate("100 MB/s per broker.")),
     preset("kinesis", "Kinesis, one shard",
-      { managedService: "kinesis", partitions: 1, promisedAvailability: 0.999, retentionHours: 24,
-        maxMessageBytes: 1_048_576 },
+      { managedService: "kinesis", partitions: 1, ...kinesisDefaults },
       published("An Amazon Kinesis shard accepts 1,000 records/s or 1 MB/s, serves 2 MB/s across all consumers, and retains data for one day. The record limit is 1 MiB unless you raise it, up to 10 MiB. The 20 ms latency is an estimate.", "vendor", "2022-08")),
     preset("kafka-exactly-once", "Kafka, exactly once",
-      { productId: "kafka", instances: 3, deliveryGuarantee: "exactly-once", retentionHours: 168, messageCopies: 3,
-        maxMessageBytes: 1_048_576, sessionTimeoutMs: 45_000 },
+      { productId: "kafka", instances: 3, deliveryGuarantee: "exactly-once", ...kafkaDefaults },
       estimate("Transactions add 5 ms. Kafka defaults to a 45 s consumer session timeout and a 1 MiB message limit.")),
     preset("amazon-msk", "Amazon MSK, 3 brokers",
-      { productId: "kafka", hosting: "msk", instances: 3, retentionHours: 168, messageCopies: 3,
-        maxMessageBytes: 1_048_576, sessionTimeoutMs: 45_000 }),
+      { productId: "kafka", hosting: "msk", instances: 3, ...kafkaDefaults }),
     preset("redpanda", "Redpanda, 3 brokers", { productId: "redpanda", instances: 3, retentionHours: 168 }),
     preset("pulsar", "Pulsar, 3 brokers", { productId: "pulsar", instances: 3 }),
     preset("redis-streams", "Redis Streams", { productId: "redis-streams", partitions: 1, rebalancePauseMs: 0 }),
@@ -131,11 +126,10 @@ export default defineKind({
         promisedAvailability: 0.9995 },
       published("Azure Event Hubs accepts 1,000 events/s or 1 MB/s per throughput unit. The 20 ms latency is an estimate.", "vendor", "2026-12")),
     preset("amazon-kinesis", "Amazon Kinesis, 10 shards",
-      { managedService: "kinesis", partitions: 10, promisedAvailability: 0.999, retentionHours: 24,
-        maxMessageBytes: 1_048_576 },
+      { managedService: "kinesis", partitions: 10, ...kinesisDefaults },
       published("An Amazon Kinesis shard accepts 1,000 records/s or 1 MB/s. The record limit is 1 MiB unless you raise it, up to 10 MiB. The 20 ms latency is an estimate.", "vendor", "2026-12")),
     preset("kinesis-on-demand", "Amazon Kinesis, on demand",
-      { managedService: "kinesis", promisedAvailability: 0.999, retentionHours: 24, maxMessageBytes: 1_048_576 },
+      { managedService: "kinesis", ...kinesisDefaults },
       published("Kinesis quotas: an on-demand stream scales to 10 GB/s in us-east-1, us-west-2, and eu-west-1. Elsewhere, the default is 200 MB/s. The 20 ms latency is an estimate.", "vendor", "2026-12")),
     preset("event-hubs-auto-inflate", "Azure Event Hubs, auto-inflate",
       { managedService: "event-hubs", retentionHours: 24, promisedAvailability: 0.9995 },

@@ -2,7 +2,15 @@ import * as v from "valibot";
 import { deliveryGuaranteeSettings } from "#src/core/component-api/delivery-guarantee.ts";
 import { billedDiskBytes, machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { capacityMode, managedServiceSetting, unitSetting } from "#src/core/component-api/managed-service.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  durationRange,
+  estimate,
+  optionalQuantity,
+  positiveCount,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 
 export const maxThroughputUnits = 40;
 
@@ -30,11 +38,9 @@ export const settings = v.intersect([
   v.object({
     partitions: quantity({
       title: "Partitions",
-      unit: "count",
+      ...positiveCount,
       default: 12,
-      minimum: 1,
       maximum: 1_000_000,
-      integer: true,
       help: "Messages are ordered within a partition. The partition count limits the number of active consumers per group. Kinesis calls them shards.",
       source: estimate("12 partitions divide evenly among 2, 3, 4, or 6 consumers."),
       group: "Routing",
@@ -52,10 +58,8 @@ export const settings = v.intersect([
     }),
     rebalancePauseMs: quantity({
       title: "Rebalance pause",
-      unit: "ms",
+      ...durationRange,
       default: 3000,
-      minimum: 0,
-      maximum: 1e9,
       help: "How long a consumer group pauses when a member joins or leaves. It's used to compute the resulting backlog.",
       source: estimate(
         "3 s to reassign partitions. After a crash, Kafka first waits 45 s (session.timeout.ms). With cooperative rebalancing, other consumers don't pause.",
@@ -65,9 +69,7 @@ export const settings = v.intersect([
     }),
     sessionTimeoutMs: optionalQuantity({
       title: "Consumer session timeout",
-      unit: "ms",
-      minimum: 0,
-      maximum: 1e9,
+      ...durationRange,
       help: "Time before a crashed consumer's partitions are reassigned. Other consumers continue. If not set, reassignment is immediate. It affects only simulations.",
       source: published(
         "No default. Kafka uses 45 s (session.timeout.ms), or 10 s before version 3.0.",
@@ -84,7 +86,6 @@ export const settings = v.intersect([
       minimum: 0.001,
       maximum: 1e6,
       help: "Older messages are deleted, even if unread. This determines when a backlog starts losing messages. If not set, messages never expire.",
-      source: byDefinition,
       group: "Messages",
       advanced: true,
     }),

@@ -14,12 +14,9 @@ const settings = v.intersect([
     concurrency: 1,
     capacityPerSecond: 500,
     latencyMs: 2,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("One scheduler starts 500 jobs/s and records each in a database."),
       latency: estimate("2 ms to record and dispatch a job."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
@@ -49,7 +46,6 @@ export default defineKind({
   role: "server",
   summary: "Starts jobs on a schedule and dispatches them to workers.",
   keywords: ["scheduler", "cron", "crontab", "kubernetes cronjob", "periodic", "nightly", "timer"],
-  version: 1,
   settings,
   cost: machineOrManagedCost(({ reads, writes }) => ({
     uses: [{ ...requestsOf("topic-message", reads + writes), ...jobPrice }],
@@ -57,7 +53,7 @@ export default defineKind({
   })),
   serving: servingOf,
   visit: serveThenCall,
-  edges: () => ({ incomingMode: "synchronous", assignsToIdleInstance: true }),
+  edges: () => ({ assignsToIdleInstance: true }),
   failover: (settings) => failoverOf(settings, settings.instances - 1 + settings.standbys),
   reliability: (settings) =>
     standbyReliability(settings, "Estimate: two crashes per scheduler per year, with automatic restart.", commonSlas),

@@ -3,10 +3,11 @@ import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import { standbyReliability, storeFailover } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
+import { afterWrite } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatDays } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
@@ -18,18 +19,16 @@ export default defineKind({
   role: "store",
   summary: "Stores timestamped measurements for a retention period and serves range queries.",
   keywords: ["tsdb", "metrics", "prometheus"],
-  version: 1,
   settings,
   cost: databaseCost,
   serving: servingOf,
   /** A query costs `queryWork` times as much as a write. A write is appended and then replicated. */
   visit: (context) => {
-    const { queryWork, replication, replicationFactor, instances } = context.settings;
+    const { queryWork, replicationFactor, instances } = context.settings;
     if (context.operation === "read") return context.serve(context.callsInOrder(), 1, queryWork);
-    const after = context.sequence(context.callsInOrder(), context.replicate(replication === "synchronous"));
-    return context.serve(after, Math.min(replicationFactor, instances), 1, 1);
+    return context.serve(afterWrite(context), Math.min(replicationFactor, instances), 1, 1);
   },
-  failover: (settings, replicas) => failoverOf(settings, settings.standbys + replicas),
+  failover: storeFailover,
   data: (settings) => ({
     ...storageSpecOf(settings, settings.replicationFactor),
     recordBytes: settings.pointsPerWrite * settings.bytesPerPoint,

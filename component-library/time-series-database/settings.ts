@@ -8,7 +8,7 @@ import {
   fencing,
   initialDataSettings,
 } from "#src/core/component-api/storage-settings.ts";
-import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, estimate, positiveCount, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
@@ -26,11 +26,9 @@ export const settings = v.intersect([
   v.object({
     pointsPerWrite: quantity({
       title: "Points per write",
-      unit: "count",
+      ...positiveCount,
       default: 1000,
-      minimum: 1,
       maximum: 1_000_000,
-      integer: true,
       help: "The write batch size, used to compute disk usage. Capacity counts writes, not points.",
       source: estimate("Assumes 1,000 points. Recommended batch sizes are in the thousands."),
       group: "Data points",
@@ -75,11 +73,9 @@ export const settings = v.intersect([
     replication: replicationWithStandbys,
     replicationFactor: quantity({
       title: "Replication factor",
-      unit: "count",
+      ...positiveCount,
       default: 1,
-      minimum: 1,
       maximum: 99,
-      integer: true,
       help: "Instances that store each series. A write loads all of them and waits for the first. With 1, a failed instance's series are unavailable.",
       source: byDefinition,
       group: "Shards and replicas",

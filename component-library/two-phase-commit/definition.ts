@@ -18,12 +18,9 @@ export const settings = v.intersect([
     concurrency: 32,
     capacityPerSecond: 8000,
     latencyMs: 4,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: estimate("8,000 transactions/s per coordinator, with two log records each and group commit."),
       latency: estimate("4 ms to flush two log records to an SSD, including processing."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
@@ -86,7 +83,6 @@ export default defineKind({
     "msdtc",
     "three-phase commit",
   ],
-  version: 1,
   settings,
   cost: machineCost,
   serving: servingOf,

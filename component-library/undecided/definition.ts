@@ -9,10 +9,8 @@ export default defineKind({
   role: "server",
   summary: "A placeholder with no component type yet. It forwards requests and adds no latency.",
   keywords: ["undecided", "box", "rectangle", "component", "module", "placeholder", "unknown", "to be decided"],
-  version: 1,
   settings: v.object({}),
   cost: () => noCost("A plain box has no cost until you choose its type."),
-  serving: null,
   visit: (context) => context.callsInOrder(),
   reliability: () => ({
     mtbfHours: 8766,

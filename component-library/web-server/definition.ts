@@ -7,7 +7,7 @@ import { product } from "#src/core/component-api/deployment/product.ts";
 import { localFileSettings, scalingServerOf } from "#src/core/component-api/local-files.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
@@ -15,8 +15,6 @@ export const settings = v.intersect([
     concurrency: 4,
     capacityPerSecond: 80000,
     latencyMs: 0.1,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: published(
         "NGINX reported 74,091 req/s per core with 1 kB responses and no TLS. The default assumes 20,000 per core on 4 cores.",
@@ -24,7 +22,6 @@ export const settings = v.intersect([
         "2017",
       ),
       latency: estimate("0.1 ms to serve a small file from memory."),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   autoscalingSettings,
@@ -38,14 +35,12 @@ export default defineKind({
   role: "server",
   summary: "Serves pages and static files over HTTP, and forwards other requests to an application.",
   keywords: ["nginx", "caddy", "static files", "html", "web tier", "frontend server"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: scalingServerOf,
   visit: serveThenCall,
 
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   caption: ({ instances, maxInstances }) => formatInstanceRange(instances, maxInstances),
   work: { cpuMsPerKilobyte: 0.001 },
   // biome-ignore format: a table

@@ -28,7 +28,6 @@ export default defineKind({
     "realtime",
     "mqtt",
   ],
-  version: 1,
   settings,
   cost: (settings, use) =>
     machineCost({ ...settings, ramBytes: settings.ramBytes ?? settings.memoryBytesPerInstance }, use),

@@ -1,7 +1,14 @@
 import * as v from "valibot";
 import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  estimate,
+  optionalQuantity,
+  positiveCount,
+  published,
+  quantity,
+  timeoutRange,
+} from "#src/core/design/setting-builders.ts";
 
 const group = "Connections";
 
@@ -10,8 +17,6 @@ export const settings = v.intersect([
     concurrency: 1,
     capacityPerSecond: 15000,
     latencyMs: 1,
-    mtbfHours: 4380,
-    mttrMinutes: 5,
     sources: {
       capacity: published(
         "A Node.js process with 20,000 echo connections handled 18,000 messages/s at a median of 1 ms. The default assumes 15,000 per core.",
@@ -19,17 +24,14 @@ export const settings = v.intersect([
         "2026",
       ),
       latency: published("Median latency was 1 ms at 18,000 messages/s.", "secondary", "2026"),
-      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     },
   }),
   v.object({
     connectionsPerInstance: quantity({
       title: "Max connections per instance",
-      unit: "count",
+      ...positiveCount,
       default: 20_000,
-      minimum: 1,
       maximum: 1e9,
-      integer: true,
       help: "The socket limit of one instance.",
       source: published("The benchmark used 20,000 connections per process.", "secondary", "2026"),
       group,
@@ -65,11 +67,8 @@ export const settings = v.intersect([
     }),
     reconnectJitterMs: optionalQuantity({
       title: "Reconnect jitter",
-      unit: "ms",
-      minimum: 1,
-      maximum: 1e9,
+      ...timeoutRange,
       help: "A disconnected client waits a random time up to this long before it reconnects. If empty, all clients reconnect within one second. Doesn't affect metrics, but a reconnect storm is reported as a risk.",
-      source: byDefinition,
       group,
       advanced: true,
     }),

@@ -10,7 +10,12 @@ import { leaderlessRules } from "#src/core/component-api/rules/database/database
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
-import { parallelReliability, serveAndReplicate, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import {
+  afterWrite,
+  parallelReliability,
+  serveAndReplicate,
+  serveThenCall,
+} from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { settings, type WideColumnStoreSettings } from "./settings.ts";
@@ -25,7 +30,6 @@ export default defineKind({
   role: "store",
   summary: "Replicates wide rows across many nodes, with quorum reads and writes.",
   keywords: ["nosql", "column family", "columnar", "quorum", "consistency level"],
-  version: 1,
   settings,
   cost: databaseCost,
   serving: servingOf,
@@ -75,14 +79,12 @@ export default defineKind({
 
 /** If `replicas` is set, a read queries a read quorum. A write goes to all replicas and waits for a write quorum. */
 export function visit(context: VisitContext<WideColumnStoreSettings>): Program {
-  const { instances, replicas, readQuorum, writeQuorum, replication, writeWork } = context.settings;
-  const synchronous = replication === "synchronous";
-  if (replicas === null) return serveAndReplicate(context, synchronous, writeWork);
+  const { instances, replicas, readQuorum, writeQuorum, writeWork } = context.settings;
+  if (replicas === null) return serveAndReplicate(context);
   if (context.operation === "read") {
     const readFanOut = Math.min(readQuorum, instances);
     return readFanOut > 1 ? context.serve(context.callsInOrder(), readFanOut) : serveThenCall(context);
   }
   const writeFanOut = Math.min(replicas, instances);
-  const after = context.sequence(context.callsInOrder(), context.replicate(synchronous));
-  return context.serve(after, writeFanOut, writeWork, Math.min(writeQuorum, writeFanOut));
+  return context.serve(afterWrite(context), writeFanOut, writeWork, Math.min(writeQuorum, writeFanOut));
 }

@@ -8,19 +8,16 @@ import { product } from "#src/core/component-api/deployment/product.ts";
 import { machineSettings, processSettings } from "#src/core/component-api/machine-settings.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { restartReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate } from "#src/core/design/setting-builders.ts";
 
 const serving = machineSettings(4, {
   concurrency: 4,
   capacityPerSecond: 100,
   latencyMs: 40,
-  mtbfHours: 4380,
-  mttrMinutes: 5,
   sources: {
     capacity: estimate("Four concurrent jobs of 40 ms each give 100 jobs/s. Jobs vary too much to use a benchmark."),
     latency: estimate("40 ms of processing time per job."),
-    failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
     holding: estimate(
       "Off by default, so downstream calls don't affect capacity. Turn it on if the worker blocks on its calls.",
     ),
@@ -39,14 +36,12 @@ export default defineKind({
   role: "server",
   summary: "Processes messages or jobs in the background.",
   keywords: ["consumer", "background job", "batch", "processor", "job", "task", "lambda", "function"],
-  version: 1,
   settings,
   cost: machineCost,
   serving: (settings) => ({ ...servingOf(settings), ...autoscalingOf(settings), ...batchOf(settings) }),
   visit: serveThenCall,
 
-  reliability: (settings) =>
-    parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
+  reliability: restartReliability,
   caption: ({ instances, maxInstances }) => formatInstanceRange(instances, maxInstances),
   // biome-ignore format: a table
   products: [

@@ -1,27 +1,24 @@
 import * as v from "valibot";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  durationRange,
+  estimate,
+  optionalQuantity,
+  positiveCount,
+  published,
+  quantity,
+  settingPath,
+} from "#src/core/design/setting-builders.ts";
 import type { AutoscalingSettings } from "./kind.ts";
 
 const group = "Autoscaling";
-
-interface ScalingSettings {
-  readonly minInstances: number | null;
-  readonly maxInstances: number | null;
-  readonly targetUtilization: number;
-  readonly metricWindowMs: number;
-  readonly startUpMs: number;
-}
 
 /** For types whose count can be auto-sized. */
 export const minInstancesSetting = v.object({
   minInstances: optionalQuantity({
     title: "Min instances",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 100_000,
-    integer: true,
     help: "Lower bound for an auto-sized count, or for autoscaling, where it defaults to the instance count. A fixed count ignores it.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -32,12 +29,9 @@ export const autoscalingSettings = v.pipe(
   v.object({
     maxInstances: optionalQuantity({
       title: "Max instances",
-      unit: "count",
-      minimum: 1,
+      ...positiveCount,
       maximum: 100_000,
-      integer: true,
       help: "Enables autoscaling up to this instance count. If not set, all instances always run.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -55,10 +49,8 @@ export const autoscalingSettings = v.pipe(
     }),
     metricWindowMs: quantity({
       title: "Scaling reaction time",
-      unit: "ms",
+      ...durationRange,
       default: 30_000,
-      minimum: 0,
-      maximum: 1e9,
       help: "Metric window plus autoscaler interval. A longer time increases the backlog when load rises.",
       source: published("Kubernetes collects metrics every 15 s and runs the autoscaler every 15 s.", "vendor", "2024"),
       group,
@@ -66,10 +58,8 @@ export const autoscalingSettings = v.pipe(
     }),
     startUpMs: quantity({
       title: "Instance startup time",
-      unit: "ms",
+      ...durationRange,
       default: 30_000,
-      minimum: 0,
-      maximum: 1e9,
       help: "Time from the scaling decision until a new instance serves traffic, including provisioning, boot, and warm-up.",
       source: published(
         "Kubernetes treats a pod as not ready for its first 30 s. It may also ignore the pod's CPU usage for 5 minutes (cpu-initialization-period, unverified).",
@@ -94,13 +84,13 @@ export function checkInstanceRange<
     addIssue({
       message: `Min instances (${minInstances}) exceeds max instances (${maxInstances}).`,
       expected: `at most ${maxInstances}, or a higher maxInstances`,
-      path: [{ type: "object", origin: "value", input: dataset.value, key: "minInstances", value: minInstances }],
+      path: settingPath(dataset.value, "minInstances"),
     });
   });
 }
 
 /** Returns the autoscaling fields of `ServingSettings`, or an empty object if `maxInstances` isn't set. */
-export function autoscalingOf(settings: ScalingSettings & { readonly instances: number }): {
+export function autoscalingOf(settings: v.InferOutput<typeof autoscalingSettings> & { readonly instances: number }): {
   readonly autoscaling?: AutoscalingSettings;
 } {
   const { minInstances, maxInstances, targetUtilization, metricWindowMs, startUpMs, instances } = settings;

@@ -1,16 +1,20 @@
 import * as v from "valibot";
-import { byDefinition, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  durationRange,
+  positiveCount,
+  quantity,
+  settingPath,
+} from "#src/core/design/setting-builders.ts";
 import type { ServingSettings } from "./kind.ts";
 
 /** Batching is off unless `batchSize` or `batchFixedMs` is set. */
 export const batchSettings = v.object({
   batchSize: quantity({
     title: "Batch size",
-    unit: "count",
+    ...positiveCount,
     default: 1,
-    minimum: 1,
     maximum: 1000,
-    integer: true,
     help: "Maximum number of messages per batch. All messages in a batch complete together.",
     source: byDefinition,
     group: "Batches",
@@ -18,10 +22,8 @@ export const batchSettings = v.object({
   }),
   batchFixedMs: quantity({
     title: "Batch overhead",
-    unit: "ms",
+    ...durationRange,
     default: 0,
-    minimum: 0,
-    maximum: 1e9,
     help: "Fixed time per batch, such as a shared round trip or commit, added to the service times of its messages.",
     source: byDefinition,
     group: "Batches",
@@ -29,10 +31,8 @@ export const batchSettings = v.object({
   }),
   lingerMs: quantity({
     title: "Linger time",
-    unit: "ms",
+    ...durationRange,
     default: 0,
-    minimum: 0,
-    maximum: 1e9,
     help: "Maximum time an idle worker waits for a batch to fill, measured from the arrival of the oldest message.",
     source: byDefinition,
     group: "Batches",
@@ -63,7 +63,7 @@ export function checkBatchCompatibility<Settings extends BatchSettings & BatchIn
       message: `A batch size of ${batchSize} can't be combined with ${conflict}.`,
       expected:
         "a batchSize of 1, or none of holdsWorkerWhileWaiting, queueLimit, discipline, patienceMs, contention, and coherency",
-      path: [{ type: "object", origin: "value", input: dataset.value, key: "batchSize", value: batchSize }],
+      path: settingPath(dataset.value, "batchSize"),
     });
   });
 }

@@ -1,29 +1,34 @@
 import * as v from "valibot";
 import {
-  byDefinition,
   choice,
+  durationRange,
   estimate,
   nullableDerivedQuantity,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
+  ratioRange,
   type SettingSource,
+  settingPath,
   toggle,
 } from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeHints } from "./kind.ts";
 import { type MemorySettings, objectsThatFit } from "./memory-layout.ts";
+import type { VisitContext } from "./visit-context.ts";
+import { serveOrFetch } from "./visit-programs.ts";
 
 interface CachedContentDefaults {
   /** The default hit ratio, used if neither the hit ratio nor the key count is set. */
   readonly hitRatio: number;
   readonly memoryBytes: number;
   readonly objectBytes: number;
-  readonly skew: number;
   /** Each client has a separate cache, so memory, keys, and reads are per client. */
   readonly isPerClient?: true;
-  readonly sources: { readonly hitRatio: SettingSource; readonly memory: SettingSource; readonly skew: SettingSource };
+  readonly sources: { readonly hitRatio: SettingSource; readonly memory: SettingSource };
 }
 
 const group = "Cached content";
@@ -32,10 +37,8 @@ function contentEntries(defaults: CachedContentDefaults) {
   return {
     hitRatio: nullableDerivedQuantity({
       title: "Hit ratio",
-      unit: "ratio",
+      ...ratioRange,
       typicalValue: defaults.hitRatio,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of reads served from the cache. If it's set to none, or only the number of keys is set, it's computed from memory, keys, and skew.",
       source: defaults.sources.hitRatio,
       group,
@@ -62,22 +65,23 @@ function contentEntries(defaults: CachedContentDefaults) {
     }),
     keys: optionalQuantity({
       title: "Number of keys",
-      unit: "count",
-      minimum: 1,
+      ...positiveCount,
       maximum: 1e15,
-      integer: true,
       help: `Number of distinct objects requested${defaults.isPerClient ? " per client" : ""}. Used to compute the hit ratio.`,
-      source: byDefinition,
       group,
     }),
     skew: quantity({
       title: "Popularity skew",
       unit: "factor",
-      default: defaults.skew,
+      default: 0.8,
       minimum: 0,
       maximum: 10,
       help: "Zipf exponent, used to compute the hit ratio. At 0, all keys are equally popular. At 1, the second key is half as popular as the first.",
-      source: defaults.sources.skew,
+      source: published(
+        "Web requests follow Zipf's law, with exponents of 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
+        "secondary",
+        "1999",
+      ),
       group,
     }),
     ttlMs: optionalQuantity({
@@ -86,14 +90,12 @@ function contentEntries(defaults: CachedContentDefaults) {
       minimum: 0,
       maximum: 1e12,
       help: "Time until a cached object expires (TTL). Limits staleness and lowers the computed hit ratio. If not set, objects stay until evicted.",
-      source: byDefinition,
       group,
     }),
     ttlRenewedByHits: toggle({
       title: "Sliding expiration",
       default: false,
       help: "If on, each hit resets the TTL, so a popular object may never expire. If off, the TTL counts from when the object was stored.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -107,7 +109,6 @@ function contentEntries(defaults: CachedContentDefaults) {
         { value: "random", title: "Random" },
       ],
       help: "Selects the object to evict from a full cache. Used to compute the hit ratio.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -119,7 +120,6 @@ function contentEntries(defaults: CachedContentDefaults) {
       help: defaults.isPerClient
         ? "Reads per client across all keys, used to compute the TTL's effect on the hit ratio. If not set, the TTL is ignored."
         : "Reads across all keys, used to compute the TTL's effect on the hit ratio. Defaults to the cache's read rate at peak load.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -129,7 +129,6 @@ function contentEntries(defaults: CachedContentDefaults) {
       minimum: 0,
       maximum: 1e12,
       help: "Writes that bypass this cache, with the same key distribution as reads. Defaults to the design's write rate to the origin.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -151,11 +150,8 @@ function contentEntries(defaults: CachedContentDefaults) {
     }),
     recomputeMs: optionalQuantity({
       title: "Cache fill time",
-      unit: "ms",
-      minimum: 0,
-      maximum: 1e9,
+      ...durationRange,
       help: "Time from a miss until the object is cached. Used to estimate the cache stampede when a hot key expires.",
-      source: byDefinition,
       group,
       advanced: true,
     }),
@@ -174,7 +170,7 @@ export function contentSettings(defaults: CachedContentDefaults) {
       addIssue({
         message: "The hit ratio can't be computed without the number of keys.",
         expected: "a hitRatio from 0 to 1, or keys to compute it from",
-        path: [{ type: "object", origin: "value", input: dataset.value, key: "hitRatio", value: null }],
+        path: settingPath(dataset.value, "hitRatio"),
       });
     }),
     v.transform((settings) => ({
@@ -240,6 +236,15 @@ export function hitRatioOf(settings: ContentSettings): number {
 }
 
 /** The connection defaults of a cache that calls the origin itself. */
-export function readThroughEdges({ servesStaleOnFailure }: { readonly servesStaleOnFailure: boolean }): EdgeHints {
-  return { incomingMode: "synchronous", cacheAside: false, writes: "through", servesStale: servesStaleOnFailure };
+export function readThroughEdges({
+  servesStaleOnFailure,
+}: {
+  readonly servesStaleOnFailure: boolean;
+}): Partial<EdgeHints> {
+  return { cacheAside: false, writes: "through", servesStale: servesStaleOnFailure };
+}
+
+/** Serves a request at the hit ratio that the compiler computed, or else at the one that the settings give. */
+export function serveFromCache(context: VisitContext<ContentSettings>): Program {
+  return serveOrFetch(context, context.hitRatio ?? hitRatioOf(context.settings));
 }

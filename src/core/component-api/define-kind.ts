@@ -10,7 +10,7 @@ import { deploymentsOf } from "./deployment/kind-deployments.ts";
 import { productCost } from "./deployment/product-cost.ts";
 import type { Deployment } from "./deployment/resolve-deployment.ts";
 import { withFailureDefaults } from "./failure-defaults.ts";
-import type { ComponentKind, KindDefinition, PresetRow } from "./kind.ts";
+import type { ComponentKind, EdgeHints, KindDefinition, PresetRow } from "./kind.ts";
 import { namesOfKind } from "./names/name-table.ts";
 import { observablePartitioning, partitionedReliability } from "./partitioning.ts";
 import { isVendor, withVendor } from "./prices/vendors.ts";
@@ -133,7 +133,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     role: definition.role,
     summary: definition.summary,
     keywords: unique([...definition.keywords, ...namesOfKind(definition.id)]),
-    version: definition.version,
+    version: 1,
     balancesTargets: definition.balancesTargets === true,
     isContainer: definition.role === "container",
     wash: definition.wash ?? 3,
@@ -170,7 +170,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     hitRatio: optionalGetter(definition.hitRatio),
     content: optionalGetter(definition.content),
     hashedKeys: optionalGetter(definition.hashedKeys),
-    edges: memoize((settings) => definition.edges?.(settings) ?? { incomingMode: "synchronous" }),
+    edges: memoize((settings): EdgeHints => ({ incomingMode: "synchronous", ...definition.edges?.(settings) })),
     routing: optionalGetter(definition.routing),
     detectionMs: optionalGetter(definition.detectionMs),
     returnMs: optionalGetter(definition.returnMs),

@@ -1,23 +1,21 @@
+import type * as v from "valibot";
 import {
   byDefinition,
   choice,
+  durationRange,
   estimate,
   notSetChoice,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
+  ratioRange,
 } from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import type { MessageLog } from "./kind.ts";
 import { defaultReplicationFactor, type Partitioning, partitionedBy } from "./partitioning.ts";
 import type { VisitContext } from "./visit-context.ts";
 import { withProbability } from "./visit-programs.ts";
-
-interface DeliveryGuarantee {
-  readonly deliveryGuarantee: "at-most-once" | "at-least-once" | "exactly-once";
-  readonly lostRatio: number;
-  readonly duplicateRatio: number;
-  readonly deduplicationMs: number;
-}
 
 const group = "Messages";
 
@@ -32,16 +30,13 @@ export const deliveryGuaranteeSettings = {
       { value: "exactly-once", title: "Exactly once: slower acknowledgments" },
     ],
     help: "At most once loses some messages and never redelivers. At least once adds duplicates to the consumer load. Exactly once does neither, but acknowledges later.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
   lostRatio: quantity({
     title: "Message loss rate",
-    unit: "ratio",
+    ...ratioRange,
     default: 0,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of messages that reach no consumer. Applies only to at-most-once delivery.",
     source: byDefinition,
     group,
@@ -49,10 +44,8 @@ export const deliveryGuaranteeSettings = {
   }),
   duplicateRatio: quantity({
     title: "Duplicate rate",
-    unit: "ratio",
+    ...ratioRange,
     default: 0,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of messages delivered twice because of a late acknowledgment or a producer retry. Applies only to at-least-once delivery.",
     source: byDefinition,
     group,
@@ -60,10 +53,8 @@ export const deliveryGuaranteeSettings = {
   }),
   deduplicationMs: quantity({
     title: "Exactly-once overhead",
-    unit: "ms",
+    ...durationRange,
     default: 5,
-    minimum: 0,
-    maximum: 1e9,
     help: "Latency that the transaction or deduplication check adds to each acknowledgment. Applies only to exactly-once delivery.",
     source: estimate("5 ms for one extra write to the log replicas."),
     group,
@@ -74,7 +65,6 @@ export const deliveryGuaranteeSettings = {
     default: "not-stated",
     choices: [notSetChoice, { value: "harmless", title: "Idempotent" }, { value: "harmful", title: "Not idempotent" }],
     help: "Whether consumers can safely receive a message twice under at-least-once delivery. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
@@ -83,7 +73,6 @@ export const deliveryGuaranteeSettings = {
     default: "not-stated",
     choices: [notSetChoice, { value: "not-needed", title: "Not required" }, { value: "needed", title: "Required" }],
     help: "Whether messages must be processed in order. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
@@ -95,7 +84,6 @@ export const deliveryGuaranteeSettings = {
       { value: "kept", title: "Sequential per key" },
     ],
     help: "Whether messages with the same key are processed in sequence, as with Amazon SQS FIFO message groups, Azure Service Bus sessions, Google Pub/Sub ordering keys, or a RabbitMQ single active consumer. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
@@ -115,16 +103,15 @@ export const deliveryGuaranteeSettings = {
   }),
   messageCopies: optionalQuantity({
     title: "Message replicas",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 99,
-    integer: true,
     help: "Number of machines that store a message before it's acknowledged. If not set, a multi-machine broker is assumed to use three, like managed clusters. Self-hosted Kafka (default.replication.factor) and RabbitMQ classic queues default to one.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
 };
+
+export type DeliveryGuarantee = v.InferOutput<v.ObjectSchema<typeof deliveryGuaranteeSettings, undefined>>;
 
 /** Broker behavior: the caller waits only for the acknowledgment, and delivery follows the configured guarantee. */
 export function acknowledgeWithGuarantee(context: VisitContext<DeliveryGuarantee>, to: "one" | "each"): Program {
@@ -145,14 +132,6 @@ export function acknowledgeWithGuarantee(context: VisitContext<DeliveryGuarantee
   }
 }
 
-/** Returns the effective receive limit. At-most-once delivery overrides `maxReceives` with 1. */
-export function effectiveMaxReceives(
-  { deliveryGuarantee }: Pick<DeliveryGuarantee, "deliveryGuarantee">,
-  maxReceives: number | null,
-): number | null {
-  return deliveryGuarantee === "at-most-once" ? 1 : maxReceives;
-}
-
 /**
  * Messages are partitioned across brokers. One live replica is enough, as with Kafka's default `min.insync.replicas`.
  */
@@ -161,4 +140,27 @@ export function brokerPartitioning(settings: {
   readonly messageCopies: number | null;
 }): Partitioning {
   return partitionedBy(settings, settings.messageCopies ?? defaultReplicationFactor);
+}
+
+interface LogSettings extends Partial<Pick<MessageLog, "maxMessages" | "visibilityTimeoutMs" | "maxReceives">> {
+  readonly retentionHours?: number | null;
+  readonly deliveryGuarantee?: string;
+}
+
+/** Returns the log of a broker without partitions. At-most-once delivery overrides `maxReceives` with 1. */
+export function messageLogOf({
+  retentionHours = null,
+  maxMessages = null,
+  visibilityTimeoutMs = null,
+  maxReceives = null,
+  deliveryGuarantee,
+}: LogSettings): MessageLog {
+  return {
+    partitionShares: null,
+    rebalancePauseMs: 0,
+    retentionMs: retentionHours === null ? null : retentionHours * 3_600_000,
+    maxMessages,
+    visibilityTimeoutMs,
+    maxReceives: deliveryGuarantee === "at-most-once" ? 1 : maxReceives,
+  };
 }

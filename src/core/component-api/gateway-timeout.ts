@@ -1,4 +1,4 @@
-import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { optionalQuantity, timeoutRange } from "#src/core/design/setting-builders.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { failsConstantly } from "./rules/failure-impact.ts";
@@ -6,11 +6,8 @@ import type { FailureRule } from "./rules/failure-rule.ts";
 
 export const longestAnswerMs = optionalQuantity({
   title: "Response timeout",
-  unit: "ms",
-  minimum: 1,
-  maximum: 1e9,
+  ...timeoutRange,
   help: "Timeout of each sync call to a target. A connection can set a shorter one. The target continues to process a call that times out.",
-  source: byDefinition,
   group: "Failure",
   advanced: true,
 });

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { optionalQuantity, positiveCount, settingPath } from "#src/core/design/setting-builders.ts";
 import type { KeySpread } from "./kind.ts";
 
 /** Key distribution settings for component types that hash keys. They have no effect unless `keySkew` is set. */
@@ -8,12 +8,9 @@ export function hashedKeysSettings(targetsLabel: string) {
     v.object({
       keys: optionalQuantity({
         title: "Number of keys",
-        unit: "count",
-        minimum: 1,
+        ...positiveCount,
         maximum: 1e15,
-        integer: true,
         help: `Number of distinct keys distributed across ${targetsLabel}. Used with key skew.`,
-        source: byDefinition,
         group: "Keys",
         advanced: true,
       }),
@@ -23,7 +20,6 @@ export function hashedKeysSettings(targetsLabel: string) {
         minimum: 0,
         maximum: 10,
         help: `Zipf exponent of key popularity. Keys are hashed across ${targetsLabel}, and the one with the hottest key limits throughput. If not set, load is even.`,
-        source: byDefinition,
         group: "Keys",
         advanced: true,
       }),
@@ -33,7 +29,7 @@ export function hashedKeysSettings(targetsLabel: string) {
       addIssue({
         message: "Key skew requires the number of keys.",
         expected: "a value for keys, the number of distinct keys",
-        path: [{ type: "object", origin: "value", input: dataset.value, key: "keySkew", value: dataset.value.keySkew }],
+        path: settingPath(dataset.value, "keySkew"),
       });
     }),
   );

@@ -1,5 +1,11 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { published, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
+import {
+  durationRange,
+  positiveCount,
+  published,
+  quantity,
+  type SettingSource,
+} from "#src/core/design/setting-builders.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "./kind.ts";
 
@@ -35,10 +41,8 @@ export function healthCheckSettings({
   return {
     healthCheckIntervalMs: quantity({
       title: "Health check interval",
-      unit: "ms",
+      ...durationRange,
       default: healthCheckIntervalMs,
-      minimum: 0,
-      maximum: 1e9,
       help: "Time between checks (HAProxy's inter). Requests to a failed target fail until it reaches the unhealthy threshold. At 0, detection is instant. Affects only simulations.",
       source,
       group: "Failure",
@@ -46,11 +50,9 @@ export function healthCheckSettings({
     }),
     failedChecks: quantity({
       title: "Unhealthy threshold",
-      unit: "count",
+      ...positiveCount,
       default: failedChecks,
-      minimum: 1,
       maximum: 1000,
-      integer: true,
       help: "Consecutive failed checks before a target stops receiving traffic (HAProxy's fall).",
       source,
       group: "Failure",
@@ -58,11 +60,9 @@ export function healthCheckSettings({
     }),
     passedChecks: quantity({
       title: "Healthy threshold",
-      unit: "count",
+      ...positiveCount,
       default: passedChecks,
-      minimum: 1,
       maximum: 1000,
-      integer: true,
       help: "Consecutive passed checks before a target receives traffic again (HAProxy's rise). Affects only simulations.",
       source,
       group: "Failure",

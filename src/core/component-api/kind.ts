@@ -302,7 +302,6 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>,
   readonly wash?: 1 | 2 | 3;
   /** Extra search keywords, such as what the type does. Omit names that `names/` already lists. */
   readonly keywords: readonly string[];
-  readonly version: 1;
   readonly settings: Schema;
   /** Products besides those that presets define. Only a type that runs on machines has them. */
   readonly products?: readonly Product[];
@@ -312,10 +311,11 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>,
   readonly managedService?: (settings: Settings, configured: SettingValues) => ManagedService | null;
   /** Returns the billable resources used per month. Cost must not decrease as size or load grows. */
   readonly cost: (settings: Settings, use: MonthlyUsage) => ComponentCost;
-  /** Null for types that serve no requests: groups, clients, and plain boxes. */
-  readonly serving: ((settings: Settings) => ServingSettings) | null;
-  readonly visit: ((context: VisitContext<Settings>) => Program) | null;
-  readonly edges?: (settings: Settings) => EdgeHints;
+  /** Omitted for types that serve no requests: groups, clients, and plain boxes. */
+  readonly serving?: (settings: Settings) => ServingSettings;
+  readonly visit?: (context: VisitContext<Settings>) => Program;
+  /** Incoming edges are synchronous unless this sets `incomingMode`. */
+  readonly edges?: (settings: Settings) => Partial<EdgeHints>;
   /** Returns the failover timing, or null if neither a standby nor one of the design's `replicas` can be promoted. */
   readonly failover?: (settings: Settings, replicas: number) => Failover | null;
   readonly reliability: (settings: Settings) => ReliabilitySpec;

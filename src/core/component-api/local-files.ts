@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, quantity } from "#src/core/design/setting-builders.ts";
+import { byDefinition, quantity, ratioRange } from "#src/core/design/setting-builders.ts";
 import { autoscalingOf } from "./autoscaling.ts";
 import type { ServingSettings } from "./kind.ts";
 import { billedDiskBytes } from "./machine-settings.ts";
@@ -9,10 +9,8 @@ export const localFileSettings = v.object({
   diskBytes: billedDiskBytes,
   localFileRatio: quantity({
     title: "Local file reads",
-    unit: "ratio",
+    ...ratioRange,
     default: 0,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of reads that need a file stored on only one instance, such as an upload. These reads fail on other instances. At 0, instances are stateless.",
     source: byDefinition,
     group: "Failure",

@@ -1,11 +1,5 @@
 import * as v from "valibot";
-import {
-  byDefinition,
-  choice,
-  derivedQuantity,
-  estimate,
-  optionalQuantity,
-} from "#src/core/design/setting-builders.ts";
+import { choice, derivedQuantity, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import { deploymentSettings } from "./deployment/deployment-settings.ts";
 import { type ServingDefaults, servingSettings } from "./serving-settings.ts";
 
@@ -20,7 +14,6 @@ const cpuLimit = optionalQuantity({
   minimum: 0.001,
   maximum: 1e6,
   help: "Maximum vCPUs per instance (0.2 equals 200m in Kubernetes). A limit below the instance's vCPUs lowers its cost and capacity. Requests run at full speed until the quota of a 100 ms period is used up, and then pause until the next period.",
-  source: byDefinition,
   group: "Capacity",
   advanced: true,
 });
@@ -32,7 +25,6 @@ export const processSettings = v.object({
     minimum: 1,
     maximum: 1e6,
     help: "Processes per instance that share the concurrency that you set. Each uses at most one vCPU, as in Ruby or Python. It has no effect on a capacity that you set.",
-    source: byDefinition,
     group: "Capacity",
     advanced: true,
   }),
@@ -45,7 +37,6 @@ export const billedDiskBytes = optionalQuantity({
   minimum: 1,
   maximum: 1e18,
   help: "Provisioned disk of one instance. Affects only cost.",
-  source: byDefinition,
   group,
   advanced: true,
 });
@@ -102,7 +93,6 @@ export function machineOrServiceSettings<const Model extends Billing>(
         default: billingModels[0],
         choices: billingModels.map((value) => ({ value, title: billingTitles[value] })),
         help: "Selects the prices used for this component. Affects only cost.",
-        source: byDefinition,
         group,
         advanced: true,
       }),

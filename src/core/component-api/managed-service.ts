@@ -1,6 +1,6 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { byDefinition, choice, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
+import { choice, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { formatUnits } from "./captions.ts";
@@ -152,7 +152,6 @@ export function managedServiceSetting<const Id extends string>(titles: Readonly<
     default: "none",
     choices: [{ value: "none", title: "None" }, ...services],
     help: "Derives capacity and cost from this vendor's units and quotas.",
-    source: byDefinition,
     ...managedField,
   });
 }
@@ -165,7 +164,6 @@ export const capacityMode = choice({
     { value: "provisioned", title: "Provisioned" },
   ],
   help: "Provisioned units are billed hourly. On demand, you pay for usage, and the units are a maximum. If you set units, the default is provisioned.",
-  source: byDefinition,
   ...managedField,
 });
 

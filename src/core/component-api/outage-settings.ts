@@ -1,8 +1,8 @@
 import { maxZones } from "#src/core/design/requirements.ts";
 import {
-  byDefinition,
   estimate,
   optionalQuantity,
+  positiveCount,
   quantity,
   type SettingSource,
 } from "#src/core/design/setting-builders.ts";
@@ -17,12 +17,9 @@ export const zoneAvailability = zoneOutages.mtbfHours / (zoneOutages.mtbfHours +
 
 export const zones = optionalQuantity({
   title: "Zones",
-  unit: "count",
-  minimum: 1,
+  ...positiveCount,
   maximum: maxZones,
-  integer: true,
   help: "Spreads instances, standbys, and replicas evenly over this many availability zones. Defaults to the count of the region or the design. Has no effect inside a drawn zone.",
-  source: byDefinition,
   group: "Failure",
 });
 
@@ -66,7 +63,6 @@ export function optionalOutageSettings(groupLabel: string) {
       minimum: 0.01,
       maximum: 1e9,
       help: "Mean hours between outages that take down every component inside, such as a network failure, provider outage, or bad deployment. If not set, the group never fails.",
-      source: byDefinition,
       group: "Failure",
       advanced: true,
     }),

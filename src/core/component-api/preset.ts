@@ -11,3 +11,9 @@ export function preset(
 ): PresetRow {
   return { id, title, settings, source, ...history };
 }
+
+/** The failure settings of a self-hosted instance that crashes twice a year and restarts on its own. */
+export const automaticRestart = { mtbfHours: 4380, mttrMinutes: 5, commonCauseShare: 0.1 };
+
+/** The same for an instance that takes an hour to restore. */
+export const manualRecovery = { ...automaticRestart, mttrMinutes: 60 };

@@ -1,5 +1,12 @@
 import * as v from "valibot";
-import { byDefinition, choice, estimate, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  optionalQuantity,
+  quantity,
+  timeoutRange,
+} from "#src/core/design/setting-builders.ts";
 import type { RateLimit } from "./kind.ts";
 
 const group = "Rate limit";
@@ -39,17 +46,14 @@ export const rateLimitSettings = v.object({
     minimum: 1e-6,
     maximum: 1e12,
     help: "Maximum total rate across all instances. After the burst is used up, excess requests are rejected. If not set, only capacity limits the rate.",
-    source: byDefinition,
     group,
   }),
   limiterPolicy: choice(limiterPolicySetting),
   burst: quantity(burstSetting),
   windowMs: quantity({
     title: "Window",
-    unit: "ms",
+    ...timeoutRange,
     default: 1000,
-    minimum: 1,
-    maximum: 1e9,
     help: "Window length for window-based algorithms. Each window allows a whole number of requests, at least one.",
     source: estimate("Most limits are per second. Per-minute limits are also common."),
     group,

@@ -1,11 +1,9 @@
-import { optionalQuantity, published } from "#src/core/design/setting-builders.ts";
+import { optionalQuantity, positiveCount, published, timeoutRange } from "#src/core/design/setting-builders.ts";
 
 export const redeliverySettings = {
   visibilityTimeoutMs: optionalQuantity({
     title: "Visibility timeout",
-    unit: "ms",
-    minimum: 1,
-    maximum: 1e9,
+    ...timeoutRange,
     help: "A message that isn't acknowledged within this time is redelivered, even if a consumer is still processing it. If not set, consumers are assumed to extend it while they work, so only failed messages are redelivered.",
     source: published(
       "No timeout by default. Amazon SQS defaults to 30 s, and Google Pub/Sub to a 10 s acknowledgment deadline.",
@@ -17,10 +15,8 @@ export const redeliverySettings = {
   }),
   maxReceives: optionalQuantity({
     title: "Max delivery attempts",
-    unit: "count",
-    minimum: 1,
+    ...positiveCount,
     maximum: 1000,
-    integer: true,
     help: "After this many failed deliveries, a message moves to the dead-letter queue. If not set, it's retried forever.",
     source: published(
       "No limit by default. Google Pub/Sub uses 5 if dead lettering is on. Amazon SQS accepts 1 to 1,000.",

@@ -2,11 +2,14 @@ import * as v from "valibot";
 import {
   byDefinition,
   choice,
+  durationRange,
   estimate,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
   type SettingSource,
+  settingPath,
 } from "#src/core/design/setting-builders.ts";
 import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -26,7 +29,6 @@ export function replicationMode(defaultValue: Replication) {
       { value: "synchronous", title: "Synchronous" },
     ],
     help: "Asynchronous writes don't wait for replicas, so replication lag can cause stale reads or data loss. Synchronous writes wait until every replica applies them. Both add load to the replicas.",
-    source: byDefinition,
     group: "Replication",
   });
 }
@@ -42,7 +44,6 @@ export const replicationWithStandbys = choice({
     { value: "shared-storage", title: "Shared storage" },
   ],
   help: "Only Synchronous makes writes wait for read replicas. Otherwise, they can serve stale data. A failover to a synchronous standby loses no writes. Neither does one with shared storage, where each replica in the region replaces a standby.",
-  source: byDefinition,
   group: "Replication",
 });
 
@@ -75,10 +76,8 @@ export function failoverSettings(defaults: {
   return {
     failureDetectionMs: quantity({
       title: "Failure detection time",
-      unit: "ms",
+      ...durationRange,
       default: defaults.failureDetectionMs,
-      minimum: 0,
-      maximum: 1e9,
       help: "Time until the replicas or standbys detect a failed primary. Counts as downtime. Applies only if failover is possible.",
       source: defaults.sources.detection,
       group: "Failure",
@@ -86,10 +85,8 @@ export function failoverSettings(defaults: {
     }),
     promotionMs: quantity({
       title: "Promotion time",
-      unit: "ms",
+      ...durationRange,
       default: defaults.promotionMs,
-      minimum: 0,
-      maximum: 1e9,
       help: "Time from detection until the new primary serves requests, including election, promotion, and rerouting. Counts as downtime. Applies only if failover is possible.",
       source: defaults.sources.promotion,
       group: "Failure",
@@ -192,11 +189,9 @@ const defaultQuorumSource = published("Cassandra's default consistency level is 
 function quorumSize(title: string, help: string) {
   return quantity({
     title,
-    unit: "count",
+    ...positiveCount,
     default: 1,
-    minimum: 1,
     maximum: 99,
-    integer: true,
     help,
     source: defaultQuorumSource,
     group: "Replication",
@@ -209,12 +204,9 @@ export const quorumSettings = v.pipe(
   v.object({
     replicas: optionalQuantity({
       title: "Replication factor (N)",
-      unit: "count",
-      minimum: 1,
+      ...positiveCount,
       maximum: 99,
-      integer: true,
       help: "Number of nodes that store each value. Required to compute read staleness.",
-      source: byDefinition,
       group: "Replication",
       advanced: true,
     }),
@@ -237,7 +229,7 @@ export const quorumSettings = v.pipe(
       addIssue({
         message: `A quorum of ${size} exceeds the replication factor of ${replicas}.`,
         expected: `at most ${replicas}`,
-        path: [{ type: "object", origin: "value", input: dataset.value, key, value: size }],
+        path: settingPath(dataset.value, key),
       });
     }
   }),
@@ -271,4 +263,12 @@ export function quorumOf(settings: {
 export function majorityOf(members: number): Quorum {
   const majority = Math.floor(members / 2) + 1;
   return { replicas: members, writeQuorum: majority, readQuorum: majority };
+}
+
+/** A data store fails over to one of its standbys or one of the design's `replicas`. */
+export function storeFailover(
+  settings: Parameters<typeof failoverOf>[0] & { readonly standbys: number },
+  replicas: number,
+): Failover | null {
+  return failoverOf(settings, settings.standbys + replicas);
 }

@@ -4,10 +4,14 @@ import {
   choice,
   defined,
   derivedQuantity,
+  estimate,
   optionalQuantity,
+  positiveCount,
   published,
   quantity,
+  ratioRange,
   type SettingSource,
+  settingPath,
   toggle,
   weights,
 } from "#src/core/design/setting-builders.ts";
@@ -16,6 +20,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type CpuSettings, cpusOf, cpuThrottlingFactor } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
 import { zones } from "./outage-settings.ts";
+import { automaticRestart } from "./preset.ts";
 import { vendor } from "./prices/vendors.ts";
 import {
   findTimingConflict,
@@ -34,12 +39,13 @@ export interface ServingDefaults {
   readonly latencyMs: number;
   readonly variability?: number;
   readonly holdsWorkerWhileWaiting?: boolean;
-  readonly mtbfHours: number;
-  readonly mttrMinutes: number;
+  /** If omitted, the times and their source are those of an instance that restarts automatically. */
+  readonly mtbfHours?: number;
+  readonly mttrMinutes?: number;
   readonly sources: {
     readonly capacity: SettingSource;
     readonly latency: SettingSource;
-    readonly failure: SettingSource;
+    readonly failure?: SettingSource;
     readonly holding?: SettingSource;
     /** The source of the `instances` default, if there is one. */
     readonly instances?: SettingSource;
@@ -47,6 +53,8 @@ export interface ServingDefaults {
   /** Fraction of failures that take down all instances at once (the beta factor). Defaults to `defaultCommonCauses`. */
   readonly commonCauses?: { readonly share: number; readonly source: SettingSource };
 }
+
+const restartSource = estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart.");
 
 /** Fraction of failures that take down all replicas if they share software, configuration, and location. */
 const defaultCommonCauses = {
@@ -81,22 +89,18 @@ function servingEntries(defaults: ServingDefaults) {
   return {
     instances: quantity({
       title: "Instances",
-      unit: "count",
+      ...positiveCount,
       default: defaults.instances ?? 1,
-      minimum: 1,
       maximum: 100_000,
-      integer: true,
       help: "Number of identical instances.",
       source: defaults.sources.instances ?? byDefinition,
       group: capacityGroup,
     }),
     concurrency: quantity({
       title: "Concurrency",
-      unit: "count",
+      ...positiveCount,
       default: defaults.concurrency,
-      minimum: 1,
       maximum: 1_000_000,
-      integer: true,
       help: "Number of requests that one instance serves concurrently, such as its cores, threads, or connections.",
       source: defaults.sources.capacity,
       group: capacityGroup,
@@ -146,7 +150,6 @@ function servingEntries(defaults: ServingDefaults) {
         { value: "hash", title: "Key hash" },
       ],
       help: "By default, instances follow the policy of the router that calls them. Consumers of a queue, topic, or scheduler share one backlog, and stream consumers have one backlog each. Otherwise, each request goes to a random instance.",
-      source: byDefinition,
       group: queueingGroup,
       advanced: true,
     }),
@@ -157,14 +160,12 @@ function servingEntries(defaults: ServingDefaults) {
       maximum: 1e9,
       integer: true,
       help: "Maximum number of waiting requests per queue. Further requests are rejected. If not set, the queue is unbounded.",
-      source: byDefinition,
       group: queueingGroup,
       advanced: true,
     }),
     instanceWeights: weights({
       title: "Instance weights",
       help: "Comma-separated weights, one per instance. The last value applies to any remaining instances. If empty, weights are equal. Random, round robin, and key hash use the weights. Other policies use instance load.",
-      source: byDefinition,
       group: queueingGroup,
       advanced: true,
     }),
@@ -178,7 +179,6 @@ function servingEntries(defaults: ServingDefaults) {
         { value: "processor-sharing", title: "Processor sharing" },
       ],
       help: "FIFO serves the oldest request first. LIFO serves the newest, which favors callers that haven't timed out. Its mean wait is the same, and the analysis reports FIFO percentiles. Priority serves the highest priority first and drops the lowest from a full queue. On a broker, it applies to the consumers. Processor sharing splits capacity equally among all requests, like threads on cores. With blocking I/O, requests always queue for a thread.",
-      source: byDefinition,
       group: queueingGroup,
       advanced: true,
     }),
@@ -208,10 +208,8 @@ function servingEntries(defaults: ServingDefaults) {
     }),
     contention: quantity({
       title: "Contention",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of an instance's work that's serialized, for example by locks. The speedup at concurrency n is n / (1 + contention·(n − 1) + coherency·n·(n − 1)). Has no effect with blocking I/O.",
       source: defined(
         "Gunther 1993, universal scalability law. 0 means linear scaling. Measured values range from 0.01 to 0.1.",
@@ -221,10 +219,8 @@ function servingEntries(defaults: ServingDefaults) {
     }),
     coherency: quantity({
       title: "Coherency",
-      unit: "ratio",
+      ...ratioRange,
       default: 0,
-      minimum: 0,
-      maximum: 1,
       help: "Overhead per pair of concurrency slots for keeping shared data consistent. Throughput falls once concurrency exceeds √((1 − contention) / coherency). Has no effect with blocking I/O.",
       source: defined("Gunther 1993, universal scalability law. Measured values range from 0.0001 to 0.01."),
       group: capacityGroup,
@@ -241,21 +237,21 @@ function servingEntries(defaults: ServingDefaults) {
     mtbfHours: quantity({
       title: "Mean time between failures",
       unit: "hours",
-      default: defaults.mtbfHours,
+      default: defaults.mtbfHours ?? automaticRestart.mtbfHours,
       minimum: 0.01,
       maximum: 1e9,
       help: "Mean hours between failures of one instance (MTBF). Availability = MTBF / (MTBF + MTTR).",
-      source: defaults.sources.failure,
+      source: defaults.sources.failure ?? restartSource,
       group: failureGroup,
     }),
     mttrMinutes: quantity({
       title: "Mean time to repair",
       unit: "minutes",
-      default: defaults.mttrMinutes,
+      default: defaults.mttrMinutes ?? automaticRestart.mttrMinutes,
       minimum: 0,
       maximum: 1e7,
       help: "Mean minutes until a failed instance serves again, including detection (MTTR).",
-      source: defaults.sources.failure,
+      source: defaults.sources.failure ?? restartSource,
       group: failureGroup,
     }),
     zones,
@@ -263,10 +259,8 @@ function servingEntries(defaults: ServingDefaults) {
     promisedAvailability,
     commonCauseShare: quantity({
       title: "Common-cause failures",
-      unit: "ratio",
+      ...ratioRange,
       default: (defaults.commonCauses ?? defaultCommonCauses).share,
-      minimum: 0,
-      maximum: 1,
       help: "Percentage of instance failures that take down all instances together, such as a bad deployment, config change, certificate, or rack. Limits the benefit of redundancy, including replicas and same-type targets behind a load balancer. Defaults to 0 if you set MTBF or MTTR.",
       source: (defaults.commonCauses ?? defaultCommonCauses).source,
       group: failureGroup,
@@ -295,8 +289,7 @@ export function servingSettings(defaults: ServingDefaults) {
       const conflict = findTimingConflict(dataset.value, roundingTolerance);
       if (conflict !== null) {
         const { key, ...issue } = conflict;
-        const value = dataset.value[key];
-        return addIssue({ ...issue, path: [{ type: "object", origin: "value", input: dataset.value, key, value }] });
+        return addIssue({ ...issue, path: settingPath(dataset.value, key) });
       }
       const { latencyMs } = dataset.value;
       const minLatencyMs = serviceTimeMs(dataset.value);
@@ -310,7 +303,7 @@ export function servingSettings(defaults: ServingDefaults) {
             ? [`a capacity of at least ${roundToDigits((dataset.value.concurrency / latencyMs) * 1000, 6)} req/s`]
             : []),
         ].join(", or "),
-        path: [{ type: "object", origin: "value", input: dataset.value, key: "latencyMs", value: latencyMs }],
+        path: settingPath(dataset.value, "latencyMs"),
       });
     }),
     v.transform((settings) => ({

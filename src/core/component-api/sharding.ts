@@ -1,4 +1,13 @@
-import { byDefinition, choice, optionalQuantity, quantity, text, toggle } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  optionalQuantity,
+  positiveCount,
+  quantity,
+  ratioRange,
+  text,
+  toggle,
+} from "#src/core/design/setting-builders.ts";
 import type { CpuSettings } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
 import { servingOf } from "./serving-settings.ts";
@@ -18,7 +27,6 @@ export const readFrom = choice({
     { value: "both", title: "Both" },
   ],
   help: "Applies to both configured and drawn replicas. Reads are spread evenly, and go to the primary if no replica is up. A caller that's connected directly to a replica uses its own connections instead.",
-  source: byDefinition,
   group,
 });
 
@@ -26,18 +34,14 @@ export const ownWritesVisible = toggle({
   title: "Read your writes",
   default: false,
   help: "A replica serves a user only after it has applied that user's writes, as with session tokens. Other users can still read stale data. Latencies don't include the wait.",
-  source: byDefinition,
   group,
   advanced: true,
 });
 
 export const hotShardShare = optionalQuantity({
   title: "Hot shard share",
-  unit: "ratio",
-  minimum: 0,
-  maximum: 1,
+  ...ratioRange,
   help: "Percentage of traffic that the busiest shard gets. The other shards split the rest evenly. If not set or below an even split, all shards get the same traffic.",
-  source: byDefinition,
   group,
 });
 
@@ -45,7 +49,6 @@ export const shardKey = text({
   title: "Shard key",
   default: "",
   help: "The field that determines a record's shard, such as user_id. This is only a label and doesn't affect metrics.",
-  source: byDefinition,
   group,
 });
 
@@ -53,11 +56,9 @@ export const shardKey = text({
 export const shardingSettings = {
   shards: quantity({
     title: "Shards",
-    unit: "count",
+    ...positiveCount,
     default: 1,
-    minimum: 1,
     maximum: maxShards,
-    integer: true,
     help: "Each shard stores a different range of keys and has its own instances, standbys, and replicas. If a shard is down, requests for its keys fail.",
     source: byDefinition,
     group,

@@ -1,4 +1,4 @@
-import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { optionalQuantity } from "#src/core/design/setting-builders.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 
 /** The assumed outage duration, used to derive an MTBF from an SLA. */
@@ -10,7 +10,6 @@ export const promisedAvailability = optionalQuantity({
   minimum: 0.5,
   maximum: 0.999_999_999,
   help: "The provider's SLA for the whole managed service, regardless of instance count. If set, it overrides MTBF and MTTR.",
-  source: byDefinition,
   group: "Failure",
 });
 

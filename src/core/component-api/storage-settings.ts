@@ -1,6 +1,13 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { byDefinition, choice, notSetChoice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
+import {
+  byDefinition,
+  choice,
+  notSetChoice,
+  optionalQuantity,
+  quantity,
+  ratioRange,
+} from "#src/core/design/setting-builders.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { KeyPlacement, ServingSettings, StorageSpec } from "./kind.ts";
 import { servingOf } from "./serving-settings.ts";
@@ -15,7 +22,6 @@ export const initialDataSettings = {
     minimum: 0,
     maximum: 1e20,
     help: "Total data across all instances, excluding replicas. If not set, storage starts empty.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -29,16 +35,13 @@ export const recordSettings = {
     minimum: 0,
     maximum: 1e15,
     help: "Disk space per new record, including indexes. Defaults to the record size in the requirements, or else the payload size of incoming connections.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
   newRecordRatio: quantity({
     title: "Insert ratio",
-    unit: "ratio",
+    ...ratioRange,
     default: 1,
-    minimum: 0,
-    maximum: 1,
     help: "Percentage of writes that add a record. Updates use no extra space. If the requirements set records per day, each request adds one record, so set this if a request adds many, as in a fan-out.",
     source: byDefinition,
     group,
@@ -50,7 +53,6 @@ export const recordSettings = {
     minimum: 0,
     maximum: 100_000,
     help: "Days until a record is deleted, or 0 for never. Defaults to the retention in the requirements.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -63,7 +65,6 @@ export const diskBytes = optionalQuantity({
   minimum: 1,
   maximum: 1e18,
   help: "Data capacity of one instance. Used to predict when the disk fills.",
-  source: byDefinition,
   group,
   advanced: true,
 });
@@ -77,7 +78,6 @@ export const diskAndMemorySettings = {
     minimum: 1,
     maximum: 1e9,
     help: "Limits writes, and the reads that miss memory. Defaults to the machine's local disks, or else to 3,000, and 12,000 from 400 GiB. The machine's own limit always applies.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -87,7 +87,6 @@ export const diskAndMemorySettings = {
     minimum: 1,
     maximum: 1e15,
     help: "Memory for indexes and hot data on one instance. Defaults to 75% of its RAM. Reads that miss it use disk IOPS.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -104,7 +103,6 @@ export const backupSettings = {
     minimum: 0.001,
     maximum: 1e6,
     help: "Hours between offsite backups. A restore loses newer writes. If not set, no backups are assumed.",
-    source: byDefinition,
     group: "Recovery",
     advanced: true,
   }),
@@ -114,7 +112,6 @@ export const backupSettings = {
     minimum: 0,
     maximum: 1e6,
     help: "For point-in-time recovery, the maximum delay before a change is archived offsite (5 minutes on Amazon RDS). If not set, only backups can be restored.",
-    source: byDefinition,
     group: "Recovery",
     advanced: true,
   }),
@@ -130,7 +127,6 @@ export const dataLifecycleSettings = {
       { value: "kept", title: "Keep all data" },
     ],
     help: "Whether a rule moves unused data to cheaper storage or deletes it. To limit the data size, set Retention.",
-    source: byDefinition,
     group,
     advanced: true,
   }),
@@ -143,7 +139,6 @@ export const dataLifecycleSettings = {
       { value: "gone", title: "Not recoverable" },
     ],
     help: "Whether versioning, snapshots, or soft delete can recover accidentally deleted or overwritten data. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Recovery",
     advanced: true,
   }),
@@ -157,7 +152,6 @@ export const dataKeptOn = choice({
     { value: "instance", title: "Ephemeral instance storage" },
   ],
   help: "Data in memory, on a container's disk, or in a Kubernetes emptyDir is lost with the instance. Doesn't affect metrics, but potential data loss is reported as a risk.",
-  source: byDefinition,
   group: "Recovery",
   advanced: true,
 });
@@ -168,25 +162,11 @@ export const fencing = choice({
   default: "not-stated",
   choices: [notSetChoice, { value: "fenced", title: "Old primary is fenced" }, { value: "none", title: "None" }],
   help: "Whether a lease, token, or quorum stops a replaced or partitioned primary from accepting writes. Without fencing, two primaries can accept writes (split brain).",
-  source: byDefinition,
   group: "Recovery",
   advanced: true,
 });
 
-export type Fencing = "not-stated" | "fenced" | "none";
-
-interface StorageSettings {
-  readonly instances: number;
-  readonly recordBytes?: number | null;
-  readonly newRecordRatio?: number;
-  readonly retentionDays?: number | null;
-  readonly storedBytes?: number | null;
-  readonly diskBytes?: number | null;
-  readonly memoryBytes?: number | null;
-  readonly backupEveryHours?: number | null;
-  readonly archiveEveryMinutes?: number | null;
-  readonly fencing?: Fencing;
-}
+type StorageSettings = Partial<Omit<StorageSpec, "replicas" | "keyPlacement">> & { readonly instances: number };
 
 /**
  * Converts storage settings to a `StorageSpec`.

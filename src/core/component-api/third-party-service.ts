@@ -1,6 +1,5 @@
 import * as v from "valibot";
 import {
-  byDefinition,
   choice,
   estimate,
   notSetChoice,
@@ -10,7 +9,7 @@ import {
 import { type ComponentCost, type MonthlyUsage, type ResourceUse, requestsOf, useOf } from "./cost.ts";
 import type { ServingSettings } from "./kind.ts";
 import { customPriceSource } from "./prices/price.ts";
-import { servingSettings } from "./serving-settings.ts";
+import { servingOf, servingSettings } from "./serving-settings.ts";
 import { commonSlas, parallelReliability } from "./visit-programs.ts";
 
 const integrationSettings = v.object({
@@ -23,7 +22,6 @@ const integrationSettings = v.object({
       { value: "current", title: "Always latest" },
     ],
     help: "Whether calls pin an API version or contract tests detect changes. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
@@ -32,7 +30,6 @@ const integrationSettings = v.object({
     default: "not-stated",
     choices: [notSetChoice, { value: "checked", title: "Validated" }, { value: "trusted", title: "Not validated" }],
     help: "Whether you validate the type, range, and size of responses before you use or store them. Doesn't affect metrics.",
-    source: byDefinition,
     group: "Failure",
     advanced: true,
   }),
@@ -45,7 +42,6 @@ export const callPriceSettings = v.object({
     unit: "dollars",
     minimum: 0,
     maximum: 1e6,
-    source: byDefinition,
     group: "Cost",
   }),
 });
@@ -89,8 +85,13 @@ export function thirdPartyCost(settings: CallPriceSettings, use: MonthlyUsage): 
   };
 }
 
-export function thirdPartyReliability(settings: ServingSettings) {
-  return parallelReliability(settings, "Estimate: a typical 99.9% SLA with one-hour outages.", commonSlas);
-}
-
-export const thirdPartyScalingNote = "You can't add instances to a third-party service.";
+/** The parts of a definition that all third-party services share. */
+export const thirdPartyTraits = {
+  category: "external",
+  role: "external",
+  cost: thirdPartyCost,
+  serving: servingOf,
+  fixedInstances: "You can't add instances to a third-party service.",
+  reliability: (settings: ServingSettings) =>
+    parallelReliability(settings, "Estimate: a typical 99.9% SLA with one-hour outages.", commonSlas),
+} as const;

@@ -6,6 +6,8 @@ import {
   optionalQuantity,
   published,
   quantity,
+  ratioRange,
+  timeoutRange,
   toggle,
 } from "#src/core/design/setting-builders.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
@@ -19,8 +21,6 @@ const [limits, retrying, ejecting, checking] = [
   inGroup("Failure"),
 ];
 const count = { unit: "count", integer: true } as const;
-const duration = { unit: "ms", minimum: 1, maximum: 1e9 } as const;
-const ratio = { unit: "ratio", minimum: 0, maximum: 1 } as const;
 const maxRetries = 100;
 
 /** Settings for how a proxy treats the instances behind it. The defaults turn everything off. */
@@ -44,7 +44,7 @@ export const upstreamSettings = {
   }),
   queueTimeoutMs: optionalQuantity({
     ...limits,
-    ...duration,
+    ...timeoutRange,
     title: "Queue timeout",
     help: "A request fails if it waits this long for a connection (HAProxy's timeout queue). No timeout if empty.",
   }),
@@ -97,7 +97,7 @@ export const upstreamSettings = {
   }),
   ejectionMs: quantity({
     ...ejecting,
-    ...duration,
+    ...timeoutRange,
     title: "Ejection time",
     default: 10_000,
     help: "nginx's fail_timeout, or Envoy's base_ejection_time.",
@@ -115,7 +115,7 @@ export const upstreamSettings = {
   }),
   maxEjectedRatio: quantity({
     ...ejecting,
-    ...ratio,
+    ...ratioRange,
     title: "Max ejected instances",
     default: 1,
     help: "Envoy's max_ejection_percent, rounded down to whole instances. nginx can eject them all.",
@@ -136,13 +136,13 @@ export const upstreamSettings = {
   }),
   healthCheckTimeoutMs: optionalQuantity({
     ...checking,
-    ...duration,
+    ...timeoutRange,
     title: "Health check timeout",
     help: "A check with dependencies fails if it takes longer (HAProxy's timeout check). If empty, it's the health check interval.",
   }),
   failOpenThreshold: optionalQuantity({
     ...checking,
-    ...ratio,
+    ...ratioRange,
     title: "Fail-open threshold",
     help: "If fewer instances are healthy, or none is, all instances get requests. Use 0% for an ALB, and 50% for Envoy's panic threshold. If empty, requests fail while no instance is healthy.",
   }),

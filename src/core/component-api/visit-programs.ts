@@ -1,4 +1,4 @@
-import { byDefinition, choice, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
+import { choice, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
 import type { Dispatch, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 import type { VisitContext } from "./visit-context.ts";
@@ -65,13 +65,24 @@ export function acknowledgeThenDeliver(context: VisitContext<unknown>, to: "one"
   return context.sequence(context.serve(), context.deliver(to));
 }
 
+type StoreContext = VisitContext<{
+  readonly instances: number;
+  readonly replication?: string;
+  readonly writeWork?: number;
+}>;
+
+/** The steps after a data store serves a write: its downstream calls, then replication. */
+export function afterWrite(context: StoreContext): Program {
+  return context.sequence(context.callsInOrder(), context.replicate(context.settings.replication === "synchronous"));
+}
+
 /**
- * Data store behavior: serves reads locally and sends writes to the replicas, blocking if `synchronous` is true. A
- * write takes `writeWork` times as long as a read.
+ * Data store behavior: serves reads locally and sends writes to the replicas. A write takes `writeWork` times as long
+ * as a read.
  */
-export function serveAndReplicate(context: VisitContext<unknown>, synchronous: boolean, writeWork = 1): Program {
+export function serveAndReplicate(context: StoreContext): Program {
   if (context.operation === "read") return serveThenCall(context);
-  return context.serve(context.sequence(context.callsInOrder(), context.replicate(synchronous)), 1, writeWork);
+  return context.serve(afterWrite(context), 1, context.settings.writeWork ?? 1);
 }
 
 export function writeWorkSetting(defaultValue: number, source: SettingSource) {
@@ -109,7 +120,6 @@ export function routingPolicy(defaultValue: ConfigurablePolicy, selects: "target
       selects === "instances"
         ? "Selects among a target's instances unless the target sets its own dispatch policy."
         : "Selects one target per request, respecting connection weights. Also selects among a target's instances unless the target sets its own dispatch policy.",
-    source: byDefinition,
     group: "Routing",
   });
 }
@@ -158,4 +168,9 @@ export function availabilityBasisOf(
     (sla) => Math.abs(mttrHours / (mtbfHours + mttrHours) / (1 - sla) - 1) < slaTolerance,
   );
   return matchesSla ? "service-level" : "failures-and-repairs";
+}
+
+/** Reliability of parallel instances that restart automatically after a crash. */
+export function restartReliability(settings: Parameters<typeof parallelReliability>[0]): ReliabilitySpec {
+  return parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart.");
 }

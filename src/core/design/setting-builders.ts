@@ -46,7 +46,8 @@ export interface SettingSource {
 interface Description {
   readonly title: string;
   readonly help: string;
-  readonly source: SettingSource;
+  /** Defaults to `byDefinition`. */
+  readonly source?: SettingSource;
   readonly group?: string;
   /** An advanced setting is collapsed unless its value has changed. */
   readonly advanced?: boolean;
@@ -60,10 +61,19 @@ interface QuantityDescription extends Description {
   readonly integer?: boolean;
 }
 
+/** A numeric default must state its source. */
+type SourcedQuantity = QuantityDescription & { readonly source: SettingSource };
+
+export const ratioRange = { unit: "ratio", minimum: 0, maximum: 1 } as const;
+export const durationRange = { unit: "ms", minimum: 0, maximum: 1e9 } as const;
+/** A duration that can't be zero. */
+export const timeoutRange = { ...durationRange, minimum: 1 } as const;
+export const positiveCount = { unit: "count", minimum: 1, integer: true } as const;
+
 type FieldDescription = Omit<SettingField, "name">;
 
 function fieldOf<const Control extends Pick<FieldDescription, "unit" | "input" | "defaultValue" | "optional">>(
-  { title, help, source, group = "Settings", advanced = false }: Description,
+  { title, help, source = byDefinition, group = "Settings", advanced = false }: Description,
   control: Control,
 ) {
   return { title, help, source, group, advanced, ...control };
@@ -108,7 +118,7 @@ function quantityField(
   return fieldOf(description, { unit, input, defaultValue, optional, minimum, maximum });
 }
 
-export function quantity(description: QuantityDescription & { readonly default: number }) {
+export function quantity(description: SourcedQuantity & { readonly default: number }) {
   return v.pipe(
     v.optional(numberWithin(description), description.default),
     v.metadata({ field: quantityField(description, description.default, false) }),
@@ -126,7 +136,7 @@ export function optionalQuantity(description: QuantityDescription) {
  * Defines a numeric setting whose default depends on other settings. It parses to `undefined` if unset, and the
  * enclosing schema fills it in. `typicalValue` is the default if no other setting is set.
  */
-export function derivedQuantity(description: QuantityDescription & { readonly typicalValue: number }) {
+export function derivedQuantity(description: SourcedQuantity & { readonly typicalValue: number }) {
   return v.pipe(
     v.optional(numberWithin(description)),
     v.metadata({ field: quantityField(description, description.typicalValue, false) }),
@@ -134,7 +144,7 @@ export function derivedQuantity(description: QuantityDescription & { readonly ty
 }
 
 /** Defines a nullable numeric setting whose default depends on other settings. */
-export function nullableDerivedQuantity(description: QuantityDescription & { readonly typicalValue: number }) {
+export function nullableDerivedQuantity(description: SourcedQuantity & { readonly typicalValue: number }) {
   return v.pipe(
     v.optional(v.nullable(numberWithin(description))),
     v.metadata({ field: quantityField(description, description.typicalValue, true) }),
@@ -307,3 +317,8 @@ function entriesOf({ type, entries, options = [] }: ComposedSchema): SettingSche
 }
 
 export const notSetChoice = { value: "not-stated", title: "Not set" } as const;
+
+/** Returns the path of an issue that a check across several settings reports for one of them. */
+export function settingPath(input: Record<string, unknown>, key: string): [v.ObjectPathItem] {
+  return [{ type: "object", origin: "value", input, key, value: input[key] }];
+}

@@ -57,7 +57,6 @@ export const deploymentSettings = {
     minimum: 1,
     maximum: 1e15,
     help: "Defaults to the machine's memory, or else to 4 GB per vCPU.",
-    source: byDefinition,
     group: input.group,
     advanced: true,
   }),

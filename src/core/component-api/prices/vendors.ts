@@ -1,5 +1,5 @@
 import type { Vendor } from "#src/core/design/prices.ts";
-import { byDefinition, choice, notSetChoice } from "#src/core/design/setting-builders.ts";
+import { choice, notSetChoice } from "#src/core/design/setting-builders.ts";
 import type { Preset } from "../kind.ts";
 
 export const vendor = choice({
@@ -13,7 +13,6 @@ export const vendor = choice({
     { value: "other", title: "Other" },
   ],
   help: "Selects the prices, unless the design has a price list. A machine or hosting implies its own vendor. Transfer between vendors is billed as internet egress.",
-  source: byDefinition,
   group: "Cost",
   advanced: true,
 });

@@ -1,18 +1,11 @@
+import type { DeliveryGuarantee } from "../../delivery-guarantee.ts";
 import type { Finding } from "../failure-rule.ts";
 import { setInstancesFix } from "../fixes.ts";
 import { instancesOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 import { nodeFix } from "../rule-helpers.ts";
 
-export interface BrokerRuleSettings {
-  readonly deliveryGuarantee: "at-most-once" | "at-least-once" | "exactly-once";
-  readonly lostRatio: number;
-  readonly duplicateRatio: number;
-  readonly repeatedMessages: "not-stated" | "harmless" | "harmful";
-  readonly messageOrder: "not-stated" | "needed" | "not-needed";
-  readonly orderKey: "not-kept" | "kept";
-  readonly maxMessageBytes: number | null;
-  readonly messageCopies: number | null;
+export interface BrokerRuleSettings extends DeliveryGuarantee {
   readonly mtbfHours: number;
   readonly mttrMinutes: number;
 }
