@@ -18,6 +18,8 @@ export interface BottleneckRow {
   readonly state: LoadState;
   /** The name of the overloaded component that this one waits for. Show it instead of the utilization. */
   readonly blockedBy?: string;
+  /** True if the utilization is lower than the saturation point implies, while a rate limit rejects requests. */
+  readonly isRelieved: boolean;
   /** The total request rate at which the component saturates. Null if it's unknown, or if it assumes other traffic. */
   readonly saturatesAtPerSecond: number | null;
 }
@@ -26,14 +28,15 @@ export interface BottleneckRow {
 export function bottleneckRows(design: Design, report: HeadlineReport, count: number): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
   const nodes = indexById(report.nodes);
-  const isRejecting = report.nodes.some(({ exceedsRateLimit }) => exceedsRateLimit);
-  return firstToSaturate(report, count).map((point, index) => {
+  const rejecting = firstRejecting(report);
+  return firstToSaturate(report, count).map((point) => {
     const node = nodes.get(point.node);
     const resource = formatLimitingResource(design, point, node);
     const name = nodeName(design, point.node);
     const utilization = utilizationOf(report, point, node);
-    // A saturation point assumes that no request is rejected, but the utilization counts only what a rate limit lets by.
-    const isRelieved = isRejecting && index > 0 && utilization < (0.9 * report.load) / point.load;
+    const isRelieved = rejecting !== undefined && utilization < (0.9 * report.load) / point.load;
+    // A saturation point assumes that no request is rejected, so it's exact only up to the first rate limit.
+    const isUnknown = isRelieved && point.load > rejecting.load;
     return {
       id: point.node,
       name: resource === null ? name : `${name}: ${resource}`,
@@ -41,9 +44,14 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
       ...(node === undefined
         ? { state: utilizationState(utilization) }
         : statusOf(design, { ...node, demandUtilization: utilization })),
-      saturatesAtPerSecond: isRelieved ? null : point.load * peakRate,
+      isRelieved,
+      saturatesAtPerSecond: isUnknown ? null : point.load * peakRate,
     };
   });
+}
+
+function firstRejecting(report: HeadlineReport): SaturationPointReport | undefined {
+  return limitsOf(report).breakingLoads.find(({ node }) => findById(report.nodes, node)?.exceedsRateLimit);
 }
 
 /** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
@@ -88,7 +96,11 @@ export function describeBottlenecks(
   }
   const withoutScaling = describeLimitWithoutScaling(design, report);
   if (withoutScaling !== "") sentences.push(withoutScaling);
-  const victims = bottleneckRows(design, report, count).filter(({ blockedBy }) => blockedBy !== undefined);
+  const rows = bottleneckRows(design, report, count);
+  const rejecting = firstRejecting(report);
+  if (rejecting !== undefined && rows.some(({ isRelieved }) => isRelieved))
+    sentences.push(`Utilization excludes the requests that ${nodeName(design, rejecting.node)} rejects.`);
+  const victims = rows.filter(({ blockedBy }) => blockedBy !== undefined);
   sentences.push(...victims.map(({ id, blockedBy }) => `${nodeName(design, id)} is blocked by ${blockedBy}.`));
   const blocked = firstToSaturate(report, count).find(({ waitsFor }) => waitsFor !== undefined);
   if (victims.length === 0 && blocked?.waitsFor !== undefined) {

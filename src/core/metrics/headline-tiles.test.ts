@@ -222,6 +222,35 @@ describe("bottlenecks", () => {
     expect(describeBottlenecks(design, report, 3)).toEqual(["Max throughput is limited by the latency SLO of order."]);
   });
 
+  test("keep a saturation point below a rejecting rate limit, and explain the utilization behind it", () => {
+    const service = (id: string, capacityPerSecond: number): File => ({
+      id,
+      kind: "service",
+      settings: { instances: 1, concurrency: 4, capacityPerSecond, latencyMs: 4000 / capacityPerSecond },
+    });
+    const { design, report } = analyzeFile({
+      nodes: [
+        { id: "users", kind: "client" },
+        { id: "gateway", kind: "api-gateway", settings: { rateLimitPerSecond: 100 } },
+        service("a", 20),
+        service("b", 30),
+        service("c", 200),
+      ],
+      edges: [
+        { source: "users", target: "gateway" },
+        ...["a", "b", "c"].map((target) => ({ source: "gateway", target })),
+      ],
+      journeys: [{ id: "j", source: "users", ratePerSecond: 1000 }],
+    });
+    expect(bottleneckRows(design, report, 4).map((row) => [row.id, row.saturatesAtPerSecond])).toEqual([
+      ["a", expect.closeTo(60)],
+      ["b", expect.closeTo(90)],
+      ["gateway", expect.closeTo(100)],
+      ["c", null],
+    ]);
+    expect(describeBottlenecks(design, report, 4)).toContain("Utilization excludes the requests that gateway rejects.");
+  });
+
   test("explain a caller that saturates by blocking on the bottleneck", () => {
     const { design, report } = analyzeFile({
       ...clientApiStore(400, 100, null),
