@@ -3,6 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { costsByResource } from "./cost-text.ts";
 import { doubledCostTile } from "./metric-tile.ts";
 
@@ -31,5 +32,16 @@ test("costs by resource add up to the total, including the costs that the user e
 
 test("the cost of doubling the load is the difference between the unrounded totals", () => {
   const cost = { digits: 2, monthlyTotal: 2939, doubledMonthlyTotal: 3079 };
-  expect(doubledCostTile({ cost } as AnalysisReport).detail).toBe("$140 more per month");
+  expect(doubledCostTile({ cost, verdict: { overloaded: false } } as AnalysisReport).detail).toBe(
+    "$140 more per month",
+  );
+});
+
+test.each([
+  [10, "At 2× traffic", false],
+  [500, "Resized for 2× traffic", true],
+])("the cost at twice %i req/s says whether it includes fixing an overload", (rate, label, isOverloaded) => {
+  const analysis = prepareAnalysis(sketchFrom(`users ${rate}/s -> api x1 (capacity 100/s)`), catalog);
+  const tile = doubledCostTile(reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1));
+  expect([tile.label, tile.description?.includes("current overload")]).toEqual([label, isOverloaded]);
 });

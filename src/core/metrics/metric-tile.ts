@@ -42,11 +42,10 @@ export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
   return { value, unit };
 }
 
-const label = "At 2× traffic";
-
 /** Returns the tile for the monthly cost at twice the report's load. */
-export function doubledCostTile({ cost }: AnalysisReport): MetricTile {
+export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
   const { monthlyTotal, doubledMonthlyTotal } = cost;
+  const label = verdict.overloaded ? "Resized for 2× traffic" : "At 2× traffic";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
   const digits = doubledCostDigits(cost);
   const extra = doubledMonthlyTotal - monthlyTotal;
@@ -57,7 +56,6 @@ export function doubledCostTile({ cost }: AnalysisReport): MetricTile {
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
     detail: extra > 0 ? `${formatMoney(extra, { digits: estimateDigits })} more per month` : "Same cost",
-    description:
-      "Includes the usage, data growth, and instances that twice the load needs. Components that can't scale out keep their size.",
+    description: `Includes the usage, data growth, and instances that twice the load needs${verdict.overloaded ? ", and any instances that the current overload already needs" : ""}. Components that can't scale out keep their size.`,
   };
 }
