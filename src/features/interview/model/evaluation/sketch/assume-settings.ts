@@ -54,6 +54,8 @@ const maxAutoscaledInstances = 10_000;
 export const hasSetting = ({ kind }: DesignNode, key: string): boolean =>
   catalog.get(kind)?.form.some(({ name }) => name === key) === true;
 
+export const hasAssumedStandby = (node: DesignNode | undefined): boolean => node?.guessed?.["standbys"] === assumedRule;
+
 /** Sets each value that the component's type accepts and that the candidate didn't set. */
 export function withAssumed(node: DesignNode, values: Settings): DesignNode {
   const typed = userSettings(node);
