@@ -1,6 +1,6 @@
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
-import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
+import { fluidLimit, metricsOf } from "./metric-definition.ts";
 
 type Scaling = DataReport["autoscaling"][number];
 
@@ -10,12 +10,11 @@ export const autoscaler = approximation(
   10,
 );
 
-export const autoscalingMetrics = {
+export const autoscalingMetrics = metricsOf<Scaling>()({
   instances: {
     title: "active instances",
     shortTitle: "Active",
     unit: "count",
-    read: ({ instances }) => instances,
     formula:
       "arrival rate / (capacity per instance × target utilization), rounded up, between the min and max instances",
     exactness: autoscaler,
@@ -24,7 +23,6 @@ export const autoscalingMetrics = {
     title: "scale-up delay",
     shortTitle: "Scale-up delay",
     unit: "time",
-    read: ({ reactionMs }) => reactionMs,
     formula: "detection time + instance startup time",
   },
   backlog: {
@@ -42,4 +40,4 @@ export const autoscalingMetrics = {
     formula: "backlog / (capacity after scaling − 2 × arrival rate)",
     exactness: fluidLimit,
   },
-} satisfies MetricDefinitions<Scaling>;
+});

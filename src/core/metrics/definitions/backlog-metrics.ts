@@ -1,11 +1,10 @@
 import type { BacklogReport } from "#src/core/results/data-report.ts";
-import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
+import { fluidLimit, metricsOf } from "./metric-definition.ts";
 
-export const backlogMetrics = {
+export const backlogMetrics = metricsOf<BacklogReport>()({
   growthPerSecond: {
     title: "backlog growth",
     unit: "rate",
-    read: ({ growthPerSecond }) => growthPerSecond,
     formula: "arrival rate − max consumer throughput, or 0 if the consumers keep up",
     exactness: fluidLimit,
   },
@@ -27,7 +26,6 @@ export const backlogMetrics = {
   deadLettersPerSecond: {
     title: "dead-letter rate",
     unit: "rate",
-    read: ({ deadLettersPerSecond }) => deadLettersPerSecond,
     formula: "arrival rate × the probability that the first attempt and every retry fail",
     exactness: fluidLimit,
   },
@@ -36,7 +34,6 @@ export const backlogMetrics = {
     unit: "time",
     digits: 2,
     nullText: "never",
-    read: ({ losesAfterMs }) => losesAfterMs,
     formula:
       "The time until the growing backlog reaches the broker's message limit, or its oldest message outlasts the retention",
     exactness: fluidLimit,
@@ -44,7 +41,6 @@ export const backlogMetrics = {
   idleInstances: {
     title: "idle consumers",
     unit: "count",
-    read: ({ idleInstances }) => idleInstances,
     formula: "instances − partitions, because a partition has at most one consumer",
   },
   losesAfterOutageMs: {
@@ -52,8 +48,7 @@ export const backlogMetrics = {
     unit: "time",
     digits: 2,
     nullText: "never",
-    read: ({ losesAfterOutageMs }) => losesAfterOutageMs,
     formula: "The lower of the broker's retention and its message limit / arrival rate",
     exactness: fluidLimit,
   },
-} satisfies MetricDefinitions<BacklogReport>;
+});

@@ -1,15 +1,14 @@
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
-import type { MetricDefinitions } from "./metric-definition.ts";
+import { metricsOf } from "./metric-definition.ts";
 
 const asymptotic = exact("Asymptotic bounds of a closed network", "Muntz and Wong 1974; Lazowska et al. 1984, ch. 5");
 
 /** Metrics of a journey that has a fixed number of users instead of a rate. */
-export const closedJourneyMetrics = {
+export const closedJourneyMetrics = metricsOf<ClosedJourneyReport>()({
   users: {
     title: "users",
     unit: "number",
-    read: ({ users }) => users,
     formula: "the journey's users × load",
   },
   saturationUsers: {
@@ -26,4 +25,4 @@ export const closedJourneyMetrics = {
     formula: "The lower of the bottleneck's capacity and users / (think time + latency without queueing)",
     exactness: asymptotic,
   },
-} satisfies MetricDefinitions<ClosedJourneyReport>;
+});

@@ -21,7 +21,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { changeDigits } from "#src/core/util/precision.ts";
 import { setInDesign } from "./assumptions.ts";
 import type { Assumption, ExplanationContext } from "./explanation.ts";
-import type { MetricDefinition, MetricDefinitions } from "./metric-definition.ts";
+import { type MetricDefinition, metricsOf } from "./metric-definition.ts";
 
 const quantityTimesPrice = exact(
   "Quantity × unit price",
@@ -57,11 +57,10 @@ function itemized<Row>(linesOf: (row: Row, report: AnalysisReport) => readonly C
 
 const topItems = itemized(({ lines }: Costs) => mostExpensiveItems(lines));
 
-export const costMetrics = {
+export const costMetrics = metricsOf<Costs>()({
   monthlyTotal: {
     title: "monthly cost",
     unit: "money",
-    read: ({ monthlyTotal }) => monthlyTotal,
     precision: ({ digits }) => digits,
     formula: "The sum of quantity × price, with capacity as provisioned and usage at the average rate",
     substituted: ({ monthlyTotal, monthlyByUse, lines }) =>
@@ -71,7 +70,6 @@ export const costMetrics = {
   monthlyByUse: {
     title: "monthly usage cost",
     unit: "money",
-    read: ({ monthlyByUse }) => monthlyByUse,
     precision: ({ digits }) => digits,
     formula: "The sum of quantity × price for items billed by request, byte, or run time",
     ...itemized(({ lines }: Costs) => mostExpensiveItems(lines.filter(({ paidFor }) => paidFor === "use"))),
@@ -79,7 +77,6 @@ export const costMetrics = {
   doubledMonthlyTotal: {
     title: "monthly cost at twice the load",
     unit: "money",
-    read: ({ doubledMonthlyTotal }) => doubledMonthlyTotal,
     precision: doubledCostDigits,
     formula:
       "2 × usage + capacity, with enough instances to keep every component at or below 70% utilization at twice the load",
@@ -89,7 +86,7 @@ export const costMetrics = {
     // The lines are at today's load.
     breakdown: () => [],
   },
-} satisfies MetricDefinitions<Costs>;
+});
 
 const unitOf = ({ resource, unit }: CostLine): string =>
   unit ?? (resource === null ? "month" : resources[resource].unit);
@@ -133,12 +130,11 @@ export function componentCost({ nodes }: AnalysisReport, id: string): number | n
 
 const isPartOf = (item: BilledElement, id: string): boolean => item.id === id || item.id === replicaSetId(id);
 
-export const journeyCostMetrics = {
+export const journeyCostMetrics = metricsOf<JourneyReport>()({
   monthlyCost: {
     title: "monthly cost",
     shortTitle: "Monthly cost",
     unit: "money",
-    read: ({ monthlyCost }) => monthlyCost,
     formula:
       "The sum of component cost × this journey's fraction of the component's traffic. Read charges go to reads, and write charges go to writes. Components that no journey reaches aren't allocated.",
     exactness: quantityTimesPrice,
@@ -147,12 +143,11 @@ export const journeyCostMetrics = {
     title: "cost per million requests",
     shortTitle: "Per 1M requests",
     unit: "money",
-    read: ({ costPerMillionRequests }) => costPerMillionRequests,
     formula: "monthly journey cost / monthly requests in millions",
     assumptions: (_journey, context) => [peakAssumption(context)],
     exactness: quantityTimesPrice,
   },
-} satisfies MetricDefinitions<JourneyReport>;
+});
 
 /** Returns a line's name: "Object storage", "Input tokens". */
 export function costLineTitle({ resource, label }: Pick<CostLine, "resource" | "label">): string {

@@ -1,7 +1,7 @@
 import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import type { MetricDefinitions } from "./metric-definition.ts";
+import { metricsOf } from "./metric-definition.ts";
 
 const byQuorums = exact("Quorums and majorities", "Gifford 1979; Lamport 1998");
 const byReplicationLag = approximation(
@@ -15,11 +15,10 @@ const downtimeFormulas: Record<StoreReport["oneLost"]["remedy"], string> = {
   restart: "MTTR, because there's no other replica",
 };
 
-export const dataStoreMetrics = {
+export const dataStoreMetrics = metricsOf<StoreReport>()({
   copies: {
     title: "replication factor",
     unit: "count",
-    read: ({ copies }) => copies,
     formula: "primary + standbys + replicas, or the configured replication factor",
   },
   "tolerates.writes": {
@@ -65,4 +64,4 @@ export const dataStoreMetrics = {
     read: ({ allLost }) => allLost?.lossMs ?? null,
     formula: "The log archive interval if set, or else the backup interval. Without a backup, all data is lost.",
   },
-} satisfies MetricDefinitions<StoreReport>;
+});

@@ -1,24 +1,22 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport, EdgeReport } from "#src/core/results/analysis-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { byDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { byDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 
 /** A condition names its cache: "miss of redis". */
 const hitRatioExactness = ({ condition }: EdgeReport, { nodes }: AnalysisReport): Accuracy =>
   itemById(nodes, condition.split(" of ")[1])?.cache?.exactness ?? byDefinition;
 
-export const edgeMetrics = {
+export const edgeMetrics = metricsOf<EdgeReport>()({
   callsPerSecond: {
     title: "calls",
     unit: "rate",
-    read: ({ callsPerSecond }) => callsPerSecond,
     formula: "caller throughput × calls per request × probability of the condition, including retries",
     exactness: ({ exactness }) => exactness ?? trafficEquations,
   },
   bytesPerSecond: {
     title: "data rate",
     unit: "bytesPerSecond",
-    read: ({ bytesPerSecond }) => bytesPerSecond,
     formula: "call rate × payload size",
     exactness: trafficEquations,
   },
@@ -35,7 +33,6 @@ export const edgeMetrics = {
     title: "network round trip",
     shortTitle: "Network",
     unit: "time",
-    read: ({ networkMs }) => networkMs,
     formula: "The configured value, or else the round trip between the zones that the call crosses",
     exactness: byDefinition,
   },
@@ -48,4 +45,4 @@ export const edgeMetrics = {
       "The hit ratio of the cache in this call's condition. It sets how often a call on a hit or on a miss occurs.",
     exactness: hitRatioExactness,
   },
-} satisfies MetricDefinitions<EdgeReport>;
+});

@@ -1,5 +1,5 @@
 import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-report.ts";
-import { byDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
+import { byDefinition, metricsOf, utilizationLaw } from "./metric-definition.ts";
 
 /** An edge's connection pool or network link, modeled as a resource that calls occupy. */
 interface ResourceUsage extends EdgeResourceReport {
@@ -23,13 +23,12 @@ const utilizationExactness = ({ name, exactness }: ResourceUsage) => (name === "
 const queueDelayFormula =
   "The time that a call waits for a free connection or link, given the utilization and the time that each call occupies it";
 
-export const edgeResourceMetrics = {
+export const edgeResourceMetrics = metricsOf<ResourceUsage>()({
   /** Applies only to connection pools. */
   size: {
     title: "connections",
     shortTitle: "Total",
     unit: "count",
-    read: ({ size }) => size,
     formula: "pool size × active caller instances",
     exactness: byDefinition,
   },
@@ -46,7 +45,6 @@ export const edgeResourceMetrics = {
     title: ({ name }) => `${resourceLabels[name]} utilization`,
     shortTitle: "Utilization",
     unit: "share",
-    read: ({ utilization }) => utilization,
     formula: "call rate / capacity, capped at 100%",
     exactness: utilizationExactness,
   },
@@ -54,7 +52,6 @@ export const edgeResourceMetrics = {
     title: ({ name }) => `${resourceLabels[name]} capacity`,
     shortTitle: "Capacity",
     unit: "rate",
-    read: ({ capacityPerSecond }) => capacityPerSecond,
     formula: ({ name }) =>
       name === "link"
         ? "1 / transmission time per call"
@@ -79,18 +76,16 @@ export const edgeResourceMetrics = {
     title: ({ name }) => `${resourceLabels[name]} queue length`,
     shortTitle: "Queue length",
     unit: "number",
-    read: ({ queueLength }) => queueLength,
     formula: "call rate × mean queueing delay (Little's law)",
   },
   backlogGrowthPerSecond: {
     title: ({ name }) => `${resourceLabels[name]} backlog growth`,
     shortTitle: "Backlog growth",
     unit: "rate",
-    read: ({ backlogGrowthPerSecond }) => backlogGrowthPerSecond,
     formula: "call rate − capacity, or 0 below capacity",
     exactness: utilizationLaw,
   },
-} satisfies MetricDefinitions<ResourceUsage>;
+});
 
 export function edgeResourceUsage({ connections, link }: EdgeReport, name: EdgeResource): ResourceUsage | null {
   if (name === "link") return link === null ? null : { ...link, name, size: 1, timeMs: link.transmissionMs };

@@ -2,25 +2,23 @@ import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { growthLimitTitles } from "../text/data-text.ts";
-import type { MetricDefinitions } from "./metric-definition.ts";
+import { metricsOf } from "./metric-definition.ts";
 
 const compoundGrowth = exact(
   "Compound growth, integrated over the retention period",
   "Definition, assuming that traffic continues from this load",
 );
 
-export const growthMetrics = {
+export const growthMetrics = metricsOf<StoreGrowthReport>()({
   bytesPerDay: {
     title: "new data per day",
     unit: "bytes",
-    read: ({ bytesPerDay }) => bytesPerDay,
     formula:
       "new records per day × record size, including replicas. Records come from the requirements, or else from the mean write rate. The size is the data store's setting, then the requirements, then the payload size of incoming calls.",
   },
   bytesAtHorizon: {
     title: "data size at the planning horizon",
     unit: "bytes",
-    read: ({ bytesAtHorizon }) => bytesAtHorizon,
     formula: "current size + new data − deleted data",
     exactness: compoundGrowth,
   },
@@ -28,10 +26,9 @@ export const growthMetrics = {
     title: "total disk size",
     shortTitle: "Disk size",
     unit: "bytes",
-    read: ({ diskBytes }) => diskBytes,
     formula: "disk size per instance × instances",
   },
-} satisfies MetricDefinitions<StoreGrowthReport>;
+});
 
 const limitFormulas: Record<GrowthLimitReport["resource"], string> = {
   disk: "The first day that the data size reaches the total disk size",
@@ -42,12 +39,11 @@ const limitFormulas: Record<GrowthLimitReport["resource"], string> = {
 const resourceName = ({ resource }: GrowthLimitReport): string => growthLimitTitles[resource].toLowerCase();
 
 /** Metrics for when a node runs out of a resource. */
-export const growthLimitMetrics = {
+export const growthLimitMetrics = metricsOf<GrowthLimitReport>()({
   used: {
     title: (limit) => `current ${resourceName(limit)} usage`,
     shortTitle: "Usage",
     unit: "utilization",
-    read: ({ used }) => used,
     formula: ({ resource }) =>
       resource === "capacity" ? "current load / saturation load" : "current data size / available space",
   },
@@ -55,7 +51,6 @@ export const growthLimitMetrics = {
     title: (limit) => `time to 80% ${resourceName(limit)} usage`,
     shortTitle: "Time to 80%",
     unit: "days",
-    read: ({ warnAfterDays }) => warnAfterDays,
     formula: ({ resource }) => `${limitFormulas[resource]}, using 80% of the limit`,
     exactness: compoundGrowth,
   },
@@ -63,26 +58,23 @@ export const growthLimitMetrics = {
     title: (limit) => `time to 100% ${resourceName(limit)} usage`,
     shortTitle: "Time to 100%",
     unit: "days",
-    read: ({ fullAfterDays }) => fullAfterDays,
     formula: ({ resource }) => limitFormulas[resource],
     exactness: compoundGrowth,
   },
-} satisfies MetricDefinitions<GrowthLimitReport>;
+});
 
 type Volume = NonNullable<DataReport["volume"]>;
 
 /** Data volume metrics that depend only on the requirements, not on the diagram. */
-export const volumeMetrics = {
+export const volumeMetrics = metricsOf<Volume>()({
   bytesPerDay: {
     title: "new data per day, before replication",
     unit: "bytes",
-    read: ({ bytesPerDay }) => bytesPerDay,
     formula: "new records per day × record size",
   },
   ingestBitsPerSecond: {
     title: "average ingest bandwidth",
     unit: "bandwidth",
-    read: ({ ingestBitsPerSecond }) => ingestBitsPerSecond,
     formula: "new records per day / 86,400 s × record size × 8 bits",
   },
   bytesKept: {
@@ -91,4 +83,4 @@ export const volumeMetrics = {
     read: ({ bytesKept, bytesAfterYear }) => bytesKept ?? bytesAfterYear,
     formula: "new data per day × retention × replication factor. The default retention is one year.",
   },
-} satisfies MetricDefinitions<Volume>;
+});

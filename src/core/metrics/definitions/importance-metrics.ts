@@ -1,20 +1,19 @@
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import type { MetricDefinitions } from "./metric-definition.ts";
+import { metricsOf } from "./metric-definition.ts";
 
 const byDerivative = exact(
   "Importance from one pass over the binary decision diagram",
   "Birnbaum 1969; Rausand and Høyland 2004, ch. 5",
 );
 
-export const importanceMetrics = {
+export const importanceMetrics = metricsOf<ImportanceMeasures>()({
   birnbaum: {
     title: "Birnbaum importance",
     shortTitle: "Birnbaum",
     unit: "share",
     digits: 2,
-    read: ({ birnbaum }) => birnbaum,
     formula: "The probability that any requests fail with this component down − the same with it up",
     exactness: byDerivative,
   },
@@ -23,7 +22,6 @@ export const importanceMetrics = {
     shortTitle: "Criticality",
     unit: "share",
     digits: 2,
-    read: ({ criticality }) => criticality,
     formula: "The fraction of the time with any impact that this component's failures cause",
     exactness: byDerivative,
   },
@@ -32,7 +30,6 @@ export const importanceMetrics = {
     shortTitle: "Impact if down",
     unit: "multiple",
     digits: 2,
-    read: ({ riskAchievementWorth }) => riskAchievementWorth,
     formula: "time with any impact if this component is always down / current time with any impact",
     exactness: byDerivative,
   },
@@ -41,21 +38,19 @@ export const importanceMetrics = {
     shortTitle: "Impact if always up",
     unit: "divisor",
     nullText: "none",
-    read: ({ riskReductionWorth }) => riskReductionWorth,
     formula: "current time with any impact / time with any impact if this component never fails",
     exactness: byDerivative,
   },
-} satisfies MetricDefinitions<ImportanceMeasures>;
+});
 
 type Improvement = AnalysisReport["outages"]["improvements"][number];
 
-export const improvementMetrics = {
+export const improvementMetrics = metricsOf<Improvement>()({
   downtimeSavedMinutesPerYear: {
     title: ({ setting }) => `time with any impact saved by one more ${setting.slice(0, -1)}`,
     shortTitle: "Saved per year",
     unit: "minutes",
     digits: 2,
-    read: ({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear,
     formula: "the component's Birnbaum importance × the uptime that one more unit adds × 365.25 days",
     exactness: byDerivative,
   },
@@ -65,8 +60,7 @@ export const improvementMetrics = {
     unit: "money",
     digits: 2,
     nullText: "no price",
-    read: ({ monthlyCost }) => monthlyCost,
     formula: "monthly cost with one more unit − current monthly cost",
     exactness: exact("Quantity × unit price", "Price list"),
   },
-} satisfies MetricDefinitions<Improvement>;
+});

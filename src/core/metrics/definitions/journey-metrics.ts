@@ -5,7 +5,7 @@ import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from 
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
-import { byDefinition, type MetricDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
+import { byDefinition, type MetricDefinition, metricsOf, utilizationLaw } from "./metric-definition.ts";
 import { availabilityFormula, outageExactness } from "./outage-metrics.ts";
 import { percentileFormula } from "./path-metrics.ts";
 
@@ -40,11 +40,10 @@ const latencyMetric = (
     ]),
 });
 
-export const journeyMetrics = {
+export const journeyMetrics = metricsOf<JourneyReport>()({
   offeredPerSecond: {
     title: "request rate",
     unit: "rate",
-    read: ({ offeredPerSecond }) => offeredPerSecond,
     formula: ({ closed }) =>
       closed === null
         ? "peak rate × load"
@@ -54,13 +53,11 @@ export const journeyMetrics = {
   completedPerSecond: {
     title: "throughput",
     unit: "rate",
-    read: ({ completedPerSecond }) => completedPerSecond,
     formula: "request rate − failures − backlog growth at saturated components",
   },
   errorRate: {
     title: "error rate",
     unit: "share",
-    read: ({ errorRate }) => errorRate,
     formula: "The fraction of requests that fail, are rejected, or time out, with all components up",
   },
   mean: latencyMetric("mean latency", "mean", "Mean"),
@@ -72,7 +69,6 @@ export const journeyMetrics = {
   availability: {
     title: "availability (outages only)",
     unit: "availability",
-    read: ({ availability }) => availability,
     formula: availabilityFormula,
     substituted: ({ availability, cutSets }, { design }) =>
       [
@@ -88,7 +84,6 @@ export const journeyMetrics = {
     title: "availability at this load",
     shortTitle: "Availability",
     unit: "availability",
-    read: ({ answeredRatio }) => answeredRatio,
     replacement: (journey, report) => (report ? formatJourneyAvailability(report.verdict, journey) : null),
     formula: "availability (outages only) × success rate with all components up, excluding intentional rejections",
     substituted: ({ answeredRatio, availability, saturated }) =>
@@ -98,7 +93,6 @@ export const journeyMetrics = {
     title: "journey rate at saturation",
     shortTitle: "Saturates at",
     unit: "maxRate",
-    read: ({ maxPerSecond }) => maxPerSecond,
     precision: (row, report) =>
       digitsOfLimit(row.maxPerSecond, { digits: report?.limitDigits, loads: [row.offeredPerSecond] }),
     formula: ({ closed }) =>
@@ -110,7 +104,6 @@ export const journeyMetrics = {
   retryAmplification: {
     title: "retry amplification",
     unit: "multiple",
-    read: ({ retryAmplification }) => retryAmplification,
     formula: "The highest product of (retries + 1) along any call chain, if every attempt fails",
     substituted: ({ retryAmplification }) =>
       retryAmplification === 1
@@ -121,4 +114,4 @@ export const journeyMetrics = {
       "Beyer et al. 2016, Site Reliability Engineering, ch. 22",
     ),
   },
-} satisfies MetricDefinitions<JourneyReport>;
+});

@@ -99,6 +99,24 @@ export interface MetricDefinition<Row> {
 
 export type MetricDefinitions<Row, Name extends string = string> = Readonly<Record<Name, MetricDefinition<Row>>>;
 
+type WithReaders<Row, Metrics> = {
+  readonly [Name in keyof Metrics]: Metrics[Name] &
+    (Name extends keyof Row ? { readonly read: (row: Row) => Row[Name] } : unknown);
+};
+
+/** Defines the metrics of a row. A metric without `read` is the row's field of the same name. */
+export function metricsOf<Row extends object>() {
+  return <Metrics extends Record<string, Omit<MetricDefinition<Row>, "read"> & Partial<MetricDefinition<Row>>>>(
+    metrics: Metrics,
+  ) =>
+    Object.fromEntries(
+      Object.entries(metrics).map(([name, metric]) => [
+        name,
+        { read: (row: Row) => Reflect.get(row, name), ...metric },
+      ]),
+    ) as WithReaders<Row, Metrics>;
+}
+
 export type DisplayMetric<Row> = Pick<
   MetricDefinition<Row>,
   "title" | "shortTitle" | "unit" | "read" | "nullText" | "replacement" | "digits" | "precision"

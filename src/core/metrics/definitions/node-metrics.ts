@@ -16,7 +16,7 @@ import { availabilityCaveat } from "../text/availability-text.ts";
 import { autoscaler } from "./autoscaling-metrics.ts";
 import { nodeCostMetric } from "./cost-metrics.ts";
 import type { ExplanationContext } from "./explanation.ts";
-import { byDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { byDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 import { rateLimitMetrics } from "./rate-limit-metrics.ts";
 
 /** Throughput is exact if no requests are rejected. */
@@ -37,11 +37,10 @@ const uptimeFormulas: Record<NodeReport["availabilityFrom"], string> = {
 };
 
 /** The node metrics that the canvas and tables show. */
-export const nodeMetrics = {
+export const nodeMetrics = metricsOf<NodeReport>()({
   arrivalsPerSecond: {
     title: "arrival rate",
     unit: "rate",
-    read: ({ arrivalsPerSecond }) => arrivalsPerSecond,
     formula: "The sum over journeys of rate × mean visits per request",
     substituted: (report, context) =>
       describeReplicatedArrivals(context.design, context.report, report) ??
@@ -51,7 +50,6 @@ export const nodeMetrics = {
   demandPerSecond: {
     title: "demand",
     unit: "rate",
-    read: ({ demandPerSecond }) => demandPerSecond,
     formula: "arrival rate + the requests that overloaded components hold back",
     exactness: trafficEquations,
   },
@@ -70,7 +68,6 @@ export const nodeMetrics = {
   capacityPerSecond: {
     title: "capacity",
     unit: "rate",
-    read: ({ capacityPerSecond }) => capacityPerSecond,
     formula:
       "instances × concurrency / the mean time that a request occupies a server, or the rate limit if it's lower",
     substituted: describeCapacity,
@@ -79,7 +76,6 @@ export const nodeMetrics = {
   headroom: {
     title: "headroom",
     unit: "limit",
-    read: ({ headroom }) => headroom,
     precision: () => estimateDigits,
     replacement: ({ saturated, demandUtilization, blocksCallers }) =>
       saturated || blocksCallers || demandUtilization >= 1 ? "None" : null,
@@ -90,7 +86,6 @@ export const nodeMetrics = {
     title: "mean queue length",
     shortTitle: "Queue length",
     unit: "number",
-    read: ({ queueLength }) => queueLength,
     formula: "rate of accepted requests × mean queueing delay (Little's law)",
   },
   "waitMs.mean": {
@@ -124,7 +119,6 @@ export const nodeMetrics = {
   rejectedPerSecond: {
     title: "rejected",
     unit: "rate",
-    read: ({ rejectedPerSecond }) => rejectedPerSecond,
     formula: (node) => {
       const limit = bindingRateLimit(node);
       return limit === null
@@ -137,7 +131,6 @@ export const nodeMetrics = {
     title: "instances for 70% utilization",
     shortTitle: "Instances for 70%",
     unit: "count",
-    read: ({ instancesNeeded }) => instancesNeeded,
     formula:
       "instances × utilization / 70%, rounded up. More instances don't relieve a quota, a model's memory, a hot shard, or the writes that every replica applies. Memory, storage, and SLOs can require more, so use the planner before you remove instances.",
     exactness: trafficEquations,
@@ -145,7 +138,6 @@ export const nodeMetrics = {
   availability: {
     title: "uptime",
     unit: "availability",
-    read: ({ availability }) => availability,
     formula: ({ availabilityFrom }) => uptimeFormulas[availabilityFrom],
     exactness: approximation(
       "Repairable units in steady state, with any failover independent of repair",
@@ -154,39 +146,35 @@ export const nodeMetrics = {
     ),
   },
   monthlyCost: nodeCostMetric,
-} satisfies MetricDefinitions<NodeReport>;
+});
 
 /** The node metrics that only the inspector and the simulation show. */
-export const workloadMetrics = {
+export const workloadMetrics = metricsOf<NodeReport>()({
   utilization: {
     title: "busy servers",
     unit: "share",
-    read: ({ utilization }) => utilization,
     formula: "rate of accepted requests × the mean time that one occupies a server / servers, capped at 100%",
     exactness: unlessRejected,
   },
   abandonedPerSecond: {
     title: "queue timeouts",
     unit: "rate",
-    read: ({ abandonedPerSecond }) => abandonedPerSecond,
     formula: "mean queue length / the mean time that a request waits before it times out",
   },
   backlogGrowthPerSecond: {
     title: "backlog growth",
     unit: "rate",
-    read: ({ backlogGrowthPerSecond }) => backlogGrowthPerSecond,
     formula: "arrival rate − capacity, or 0 below capacity",
     exactness: trafficEquations,
   },
   instances: {
     title: "active instances",
     unit: "count",
-    read: ({ instances }) => instances,
     formula:
       "The configured count, or the count that auto-sizing or the autoscaler chooses for this load. A consumer has at most one per partition.",
     exactness: ({ id }, { data }) => (data.autoscaling.some(({ node }) => node === id) ? autoscaler : byDefinition),
   },
-} satisfies MetricDefinitions<NodeReport>;
+});
 
 function describeCapacity(report: NodeReport, { design, catalog }: ExplanationContext): string {
   const { id, capacityPerSecond } = report;

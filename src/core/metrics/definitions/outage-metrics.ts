@@ -1,7 +1,7 @@
 import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, DesignOutageReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import type { MetricDefinition, MetricDefinitions } from "./metric-definition.ts";
+import { type MetricDefinition, metricsOf } from "./metric-definition.ts";
 
 /** Outage metrics for a journey or the whole design. The design's downtime is its time with any impact. */
 export type Outages = OutageReport & { readonly availability: number; readonly impactMinutesPerYear?: number };
@@ -24,11 +24,10 @@ export function outageExactness({ downtimeRangeMinutesPerYear }: OutageReport): 
   return downtimeRangeMinutesPerYear === null ? byDecisionDiagram : byBounds;
 }
 
-export const outageMetrics = {
+export const outageMetrics = metricsOf<Outages>()({
   availability: {
     title: "availability (outages only)",
     unit: "availability",
-    read: ({ availability }) => availability,
     formula: availabilityFormula,
     exactness: outageExactness,
   },
@@ -37,7 +36,6 @@ export const outageMetrics = {
     shortTitle: "Downtime/year",
     unit: "minutes",
     digits: 2,
-    read: ({ downtimeMinutesPerYear }) => downtimeMinutesPerYear,
     formula: "downtime = (1 − availability) × 365.25 days",
     substituted: ({ downtimeMinutesPerYear, availability }) =>
       `${formatDurationMs(downtimeMinutesPerYear * 60_000, { digits: 2 })} = ${formatPercent(1 - availability)} of a year`,
@@ -56,7 +54,6 @@ export const outageMetrics = {
     title: "outages per year",
     unit: "number",
     digits: 2,
-    read: ({ outagesPerYear }) => outagesPerYear,
     formula: "The sum over components of Birnbaum importance × failures per year",
     exactness: outageExactness,
   },
@@ -65,11 +62,10 @@ export const outageMetrics = {
     shortTitle: "MTTR",
     unit: "minutes",
     digits: 2,
-    read: ({ meanOutageMinutes }) => meanOutageMinutes,
     formula: "time with any impact per year / outages per year",
     exactness: outageExactness,
   },
-} satisfies MetricDefinitions<Outages>;
+});
 
 const requestAvailabilityMetric: MetricDefinition<DesignOutageReport> = {
   title: "availability of all requests (outages only)",
@@ -92,7 +88,7 @@ export const designOutageMetrics = {
   requestAvailability: requestAvailabilityMetric,
 };
 
-export const cutSetMetrics = {
+export const cutSetMetrics = metricsOf<CutSetReport>()({
   failedFraction: {
     title: "failed requests",
     unit: "share",
@@ -105,9 +101,8 @@ export const cutSetMetrics = {
     title: "percentage of downtime",
     unit: "share",
     digits: 2,
-    read: ({ shareOfDowntime }) => shareOfDowntime,
     formula:
       "the probability that the set is down × the fraction of requests that fail / total unavailability. For the whole design, any impact counts in full. Percentages overlap if several sets are down at the same time.",
     exactness: byDecisionDiagram,
   },
-} satisfies MetricDefinitions<CutSetReport>;
+});

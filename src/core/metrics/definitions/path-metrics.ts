@@ -3,7 +3,7 @@ import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { latencyDigits } from "#src/core/util/precision.ts";
-import { type MetricDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { type MetricDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 
 type Path = JourneyReport["paths"][number];
 
@@ -18,26 +18,24 @@ const latencyMetric = (percentile: keyof Path["latencyMs"]): MetricDefinition<Pa
   formula: percentileFormula,
 });
 
-export const pathMetrics = {
+export const pathMetrics = metricsOf<Path>()({
   share: {
     title: "path probability",
     shortTitle: "Requests",
     unit: "share",
-    read: ({ share }) => share,
     formula: "The product of the path's branch probabilities: cache hits and misses, conditions, routes, and failures",
     exactness: exact("Probabilities along the path", "Product of branch probabilities"),
   },
   p50: latencyMetric("p50"),
   p99: latencyMetric("p99"),
-} satisfies MetricDefinitions<Path>;
+});
 
 type LatencyContribution = JourneyReport["breakdown"][number];
 
-export const hopMetrics = {
+export const hopMetrics = metricsOf<LatencyContribution>()({
   visits: {
     title: "visits",
     unit: "number",
-    read: ({ visits }) => visits,
     formula: "Mean sync visits per successful request: calls × probabilities × attempts along the path",
     exactness: trafficEquations,
   },
@@ -45,7 +43,6 @@ export const hopMetrics = {
     title: "service time",
     shortTitle: "Service time",
     unit: "time",
-    read: ({ serviceMs }) => serviceMs,
     formula: "visits × (service time + fixed delay)",
     exactness: exact("Service demand law", "Lazowska et al. 1984, ch. 3"),
   },
@@ -53,7 +50,6 @@ export const hopMetrics = {
     title: "queueing delay",
     shortTitle: "Queueing",
     unit: "queueDelay",
-    read: ({ waitMs }) => waitMs,
     formula: "visits × the component's mean queueing delay, including failed attempts",
     exactness: ({ node }, { nodes }) => itemById(nodes, node)?.exactness,
   },
@@ -61,10 +57,9 @@ export const hopMetrics = {
     title: "network time",
     shortTitle: "Network",
     unit: "time",
-    read: ({ networkMs }) => networkMs,
     formula: "The sum over incoming connections of calls × round-trip time",
   },
-} satisfies MetricDefinitions<LatencyContribution>;
+});
 
 export const latencyTargetMetric: MetricDefinition<JourneyReport["targets"][number]> = {
   title: ({ percentile }) => `p${formatNumber(percentile, { digits: 5 })} latency vs. SLO`,

@@ -1,11 +1,10 @@
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
-import { fluidLimit, type MetricDefinitions } from "./metric-definition.ts";
+import { fluidLimit, metricsOf } from "./metric-definition.ts";
 
-export const peakBacklogMetrics = {
+export const peakBacklogMetrics = metricsOf<PeakBacklogReport>()({
   overloadMs: {
     title: "time above capacity",
     unit: "time",
-    read: ({ overloadMs }) => overloadMs,
     formula:
       "The time in a daily cycle, or in a burst of average length, during which the arrival rate exceeds capacity",
     exactness: fluidLimit,
@@ -13,14 +12,12 @@ export const peakBacklogMetrics = {
   maxBacklog: {
     title: "max backlog",
     unit: "rounded",
-    read: ({ maxBacklog }) => maxBacklog,
     formula: "The arrivals that exceed capacity, summed over the time above capacity",
     exactness: fluidLimit,
   },
   maxDelayMs: {
     title: "max queueing delay",
     unit: "time",
-    read: ({ maxDelayMs }) => maxDelayMs,
     formula: "max backlog / capacity",
     exactness: fluidLimit,
   },
@@ -28,7 +25,6 @@ export const peakBacklogMetrics = {
     title: "time to drain",
     unit: "time",
     nullText: "never",
-    read: ({ drainMs }) => drainMs,
     formula:
       "The time after the peak until spare capacity clears the backlog. If the mean arrival rate exceeds capacity, it never does.",
     exactness: fluidLimit,
@@ -36,7 +32,6 @@ export const peakBacklogMetrics = {
   cycleMs: {
     title: "time between peaks",
     unit: "time",
-    read: ({ cycleMs }) => cycleMs,
     formula: "The period of a daily cycle, or the mean burst length divided by the fraction of time in bursts",
   },
-} satisfies MetricDefinitions<PeakBacklogReport>;
+});

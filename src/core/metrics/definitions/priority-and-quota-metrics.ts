@@ -1,18 +1,16 @@
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
-import { type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { metricsOf, trafficEquations } from "./metric-definition.ts";
 
-export const priorityMetrics = {
+export const priorityMetrics = metricsOf<PriorityReport>()({
   arrivalsPerSecond: {
     title: "arrival rate",
     unit: "rate",
-    read: ({ arrivalsPerSecond }) => arrivalsPerSecond,
     formula: "The sum of the visit rates of the journeys with this priority",
     exactness: trafficEquations,
   },
   completedPerSecond: {
     title: "throughput",
     unit: "rate",
-    read: ({ completedPerSecond }) => completedPerSecond,
     formula: "This priority's arrival rate, limited by the servers and queue slots that higher priorities leave free",
   },
   "waitMs.mean": {
@@ -32,14 +30,13 @@ export const priorityMetrics = {
     read: ({ waitMs }) => waitMs.p99,
     formula: "p99 of the queued work of equal or higher priority, plus later arrivals that overtake the request",
   },
-} satisfies MetricDefinitions<PriorityReport>;
+});
 
-export const quotaMetrics = {
+export const quotaMetrics = metricsOf<QuotaReport>()({
   refusedShare: {
     title: "per-user quota rejection rate",
     shortTitle: "Rejection rate",
     unit: "share",
-    read: ({ refusedShare }) => refusedShare,
     formula:
       "The probability that a user is over the quota, averaged over users and weighted by their request rates, which follow the skew",
   },
@@ -47,15 +44,13 @@ export const quotaMetrics = {
     title: "requests over the per-user quota",
     shortTitle: "Rejected",
     unit: "rate",
-    read: ({ refusedPerSecond }) => refusedPerSecond,
     formula: "the journey's request rate at this component × rejection rate",
   },
   usersOver: {
     title: "users over quota",
     shortTitle: "Users over quota",
     unit: "rounded",
-    read: ({ usersOver }) => usersOver,
     formula:
       "The users whose mean request rate exceeds the quota, at this load. Other users reach it only occasionally.",
   },
-} satisfies MetricDefinitions<QuotaReport>;
+});

@@ -1,5 +1,5 @@
 import type { RateLimitReport } from "#src/core/results/analysis-report.ts";
-import { byDefinition, type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { byDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 
 const rejectionModels: Record<RateLimitReport["policy"], string> = {
   "token-bucket": "the token bucket is empty, from an M/D/1 queue bounded by the burst size",
@@ -18,26 +18,23 @@ const burstFormulas: Record<RateLimitReport["policy"], string> = {
     "At most 2 × the limit per window − 1, because the estimate assumes that the previous window's requests were evenly spaced",
 };
 
-export const rateLimitMetrics = {
+export const rateLimitMetrics = metricsOf<RateLimitReport>()({
   ratePerSecond: {
     title: "rate limit",
     shortTitle: "Rate limit",
     unit: "rate",
-    read: ({ ratePerSecond }) => ratePerSecond,
     formula: "The bucket's refill or drain rate, or the whole requests allowed per window / window length",
     exactness: byDefinition,
   },
   rejectedPerSecond: {
     title: "rate-limited requests",
     unit: "rate",
-    read: ({ rejectedPerSecond }) => rejectedPerSecond,
     formula: ({ policy }) => `request rate × the probability that ${rejectionModels[policy]}`,
   },
   utilization: {
     title: "rate limit utilization",
     shortTitle: "Limit usage",
     unit: "utilization",
-    read: ({ utilization }) => utilization,
     formula: "request rate at the limiter, including retries / rate limit",
     exactness: trafficEquations,
   },
@@ -56,4 +53,4 @@ export const rateLimitMetrics = {
     formula: ({ policy }) => burstFormulas[policy],
     exactness: byDefinition,
   },
-} satisfies MetricDefinitions<RateLimitReport>;
+});

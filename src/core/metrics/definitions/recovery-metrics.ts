@@ -1,6 +1,6 @@
 import { type Accuracy, approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
-import type { MetricDefinitions } from "./metric-definition.ts";
+import { metricsOf } from "./metric-definition.ts";
 
 const typicalRange = approximation(
   "Typical range for the strategy",
@@ -17,7 +17,7 @@ const dataLossExactness: Record<NonNullable<RecoveryReport["lossFrom"]>, Accurac
 
 const formula = "Based on the recovery strategy and any replicas or backups in the design";
 
-export const recoveryMetrics = {
+export const recoveryMetrics = metricsOf<RecoveryReport>()({
   "downMs.most": {
     title: "worst-case recovery time",
     unit: "time",
@@ -35,8 +35,7 @@ export const recoveryMetrics = {
   costClass: {
     title: "cost tier",
     unit: "count",
-    read: ({ costClass }) => costClass,
     formula: "0: none, 1: storage only, 2: running databases, 3: a scaled-down deployment, 4: a full duplicate",
     exactness: typicalRange,
   },
-} satisfies MetricDefinitions<RecoveryReport>;
+});

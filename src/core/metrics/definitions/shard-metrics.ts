@@ -1,13 +1,12 @@
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { metricsOf, trafficEquations } from "./metric-definition.ts";
 
-export const shardMetrics = {
+export const shardMetrics = metricsOf<ShardReport>()({
   utilization: {
     title: "primary utilization",
     shortTitle: "Primary",
     unit: "utilization",
-    read: ({ utilization }) => utilization,
     formula: "(the shard's writes + its reads from the primary) / capacity of one machine",
     exactness: trafficEquations,
   },
@@ -15,7 +14,6 @@ export const shardMetrics = {
     title: "replica utilization",
     shortTitle: "Replica",
     unit: "utilization",
-    read: ({ replicaUtilization }) => replicaUtilization,
     formula: "(the shard's writes + reads per replica) / capacity of one machine",
     exactness: trafficEquations,
   },
@@ -24,7 +22,6 @@ export const shardMetrics = {
     shortTitle: "p99 lag",
     unit: "time",
     digits: 2,
-    read: ({ replicationLagMs }) => replicationLagMs,
     formula: "half the network round trip + queueing delay + time to apply a write",
     exactness: approximation("Writes are applied like any other request", "Bailis et al. 2012, section 3"),
   },
@@ -32,14 +29,12 @@ export const shardMetrics = {
     title: "failover time",
     shortTitle: "Failover",
     unit: "time",
-    read: ({ failoverMs }) => failoverMs,
     formula: "failure detection + promotion",
   },
   monthlyCost: {
     title: "monthly cost",
     shortTitle: "Cost",
     unit: "money",
-    read: ({ monthlyCost }) => monthlyCost,
     formula: "cost of the primaries, standbys, and replicas / shards",
   },
-} satisfies MetricDefinitions<ShardReport>;
+});

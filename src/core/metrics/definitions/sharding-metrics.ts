@@ -1,19 +1,17 @@
 import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
-import { type MetricDefinitions, trafficEquations } from "./metric-definition.ts";
+import { metricsOf, trafficEquations } from "./metric-definition.ts";
 
-export const shardingMetrics = {
+export const shardingMetrics = metricsOf<ShardingReport>()({
   shards: {
     title: "shards",
     unit: "count",
-    read: ({ shards }) => shards,
     formula: "The router's targets, or the data store's instances",
   },
   hottestOverMean: {
     title: "peak-to-mean shard load",
     shortTitle: "Peak/mean",
     unit: "multiple",
-    read: ({ hottestOverMean }) => hottestOverMean,
     formula: "max utilization / mean utilization",
     exactness: trafficEquations,
   },
@@ -21,21 +19,18 @@ export const shardingMetrics = {
     title: "utilization of the busiest shard",
     shortTitle: "Busiest",
     unit: "utilization",
-    read: ({ hottestUtilization }) => hottestUtilization,
     formula: "the shard's arrival rate / its capacity",
     exactness: trafficEquations,
   },
   movedByModulo: {
     title: "keys moved by adding a shard (modulo hashing)",
     unit: "share",
-    read: ({ movedByModulo }) => movedByModulo,
     formula: "shards / (shards + 1)",
     exactness: exact("Uniformly distributed hashes", "Definition"),
   },
   movedBySlots: {
     title: "keys moved by adding a shard (consistent hashing or slots)",
     unit: "share",
-    read: ({ movedBySlots }) => movedBySlots,
     formula: "1 / (shards + 1)",
     exactness: exact("Consistent hashing, expected value", "Karger et al. 1997"),
   },
@@ -77,4 +72,4 @@ export const shardingMetrics = {
       "Dean and Barroso 2013. Queues with correlated arrivals are slightly faster",
     ),
   },
-} satisfies MetricDefinitions<ShardingReport>;
+});
