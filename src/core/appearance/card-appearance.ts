@@ -82,15 +82,19 @@ export const noMetrics = { throughput: null, status: null, bar: null, shardBars:
 export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardAppearance {
   const count = machineCount(node, kind);
   const caption = count > 1 || chosenMachineOf(node, kind) ? nodeCaption(node, kind) : "";
+  return { ...plainAppearance(node, kind), caption, subtitle: caption, machineCount: count };
+}
+
+function plainAppearance(
+  node: DesignNode,
+  kind: ComponentKind,
+): Omit<CardAppearance, "caption" | "subtitle" | "machineCount"> {
   return {
     name: recordName(node),
     product: unnamedProductOf(node, kind),
-    caption,
-    subtitle: caption,
     category: cardCategoryOf(kind.category),
     color: node.highlight,
     width: node.size?.width,
-    machineCount: count,
     state: "ok",
     isBottleneck: false,
     ...noMetrics,
@@ -104,19 +108,13 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   const count = machineCount(sized, kind, metrics?.instances);
   const zoneCount = zoneSpread(sized, kind, facts.zoneCount, count);
   const card: CardAppearance = {
-    name: recordName(node),
-    product: unnamedProductOf(node, kind),
+    ...plainAppearance(node, kind),
     caption,
     subtitle: count > 1 || kind.id === "undecided" ? caption : withoutDefaults(caption),
     zones: zoneCount > 1 ? formatUnits(zoneCount, "zone") : "",
     isSource: kind.role === "source",
-    category: cardCategoryOf(kind.category),
-    color: node.highlight,
-    width: node.size?.width,
     machineCount: count,
-    state: "ok",
     isBottleneck,
-    ...noMetrics,
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);

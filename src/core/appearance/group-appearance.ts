@@ -7,7 +7,7 @@ import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
-import { addTo, ascending, lookUpAll, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, descending, groupBy, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
@@ -113,9 +113,7 @@ function severityOf({ card, utilization }: MemberState): number {
 
 /** Returns each key with its count, most common first. */
 function countBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): readonly (readonly [Key, number])[] {
-  const counts = new Map<Key, number>();
-  for (const key of items.map(keyOf)) addTo(counts, key, 1);
-  return [...counts].sort(([, first], [, second]) => second - first);
+  return [...mapValues(groupBy(items, keyOf), ({ length }) => length)].sort(descending(([, count]) => count));
 }
 
 /**
@@ -155,7 +153,7 @@ export function enteringRate(
 
 export function totalRate(edges: readonly DesignEdge[], rateOf: RateOf): number | null {
   const rates = edges.flatMap(({ id, drawnOnly }) => (drawnOnly === true ? [] : (rateOf(id) ?? [])));
-  return rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate);
+  return rates.length === 0 ? null : sum(rates);
 }
 
 function rateNounOf(design: Design, catalog: Catalog, edges: readonly DesignEdge[]): "req" | "msg" {

@@ -8,6 +8,7 @@ import { type GridOptions, gridLayout, type Placement } from "#src/core/design/l
 import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { maxOf } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
 
 const { isContainer } = kindDirectory;
@@ -58,6 +59,5 @@ function placeNotes(design: Design): Placement {
 
 function withPlacement(design: Design, placement: Placement): Design {
   if (placement.positions.size === 0) return design;
-  const moved = moveNodes(design, placement);
-  return moved.ok ? moved.value : design;
+  return valueOrNull(moveNodes(design, placement)) ?? design;
 }

@@ -5,8 +5,7 @@ import { edgesFrom } from "#src/core/design/queries.ts";
 import { groupBy, idsOf, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
-import type { DesignChange } from "./design-change.ts";
-import { describeChangedFields } from "./design-change.ts";
+import { type DesignChange, describeChangedFields, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";
 
 type Mode = NonNullable<EdgeSettings["mode"]>;
@@ -29,31 +28,19 @@ export function findConnectionChanges(compared: VersionPair): readonly DesignCha
   const [earlier, later] = [before.design, after.design];
   const isInBoth = (id: string) => earlier.nodes.has(id) && later.nodes.has(id);
   const edgesOnlyIn = (design: Design, other: Design) =>
-    [...design.edges.values()].filter(
-      ({ id, source, target }) => !other.edges.has(id) && isInBoth(source) && isInBoth(target),
-    );
+    recordsOnlyIn(design.edges, other.edges).filter(({ source, target }) => isInBoth(source) && isInBoth(target));
   return [
     ...groupBySource("new", edgesOnlyIn(later, earlier), after),
     ...groupBySource("gone", edgesOnlyIn(earlier, later), before),
-    ...[...later.edges.values()].flatMap((edge): readonly DesignChange[] => {
-      const previous = earlier.edges.get(edge.id);
-      const changes = previous === undefined || previous === edge ? [] : describeEdgeChanges(previous, edge, compared);
-      return changes.length === 0
-        ? []
-        : [
-            {
-              changeType: "changed",
-              subject: edgeName(later, edge),
-              description: changes.join(", "),
-              elementIds: [edge.id],
-            },
-          ];
-    }),
+    ...findEditedRecords(
+      earlier.edges,
+      later.edges,
+      (previous, edge) => describeEdgeChanges(previous, edge, compared),
+      (edge) => ({ subject: edge.name ?? formatEndpoints(later, edge), elementIds: [edge.id] }),
+    ),
     ...findCallOrderChanges(compared),
   ];
 }
-
-const edgeName = (design: Design, edge: DesignEdge): string => edge.name ?? formatEndpoints(design, edge);
 
 function formatEndpoints(design: Design, { source, target }: DesignEdge): string {
   return `${nodeName(design, source)} to ${nodeName(design, target)}`;

@@ -1,3 +1,4 @@
+import type { Table } from "#src/core/design/document.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -65,4 +66,22 @@ export function describeChangedFields<Item extends object>(
   return (Object.keys(phrases) as (keyof Item)[]).flatMap((key) =>
     sameJson(previous[key], current[key]) ? [] : (phrases[key] ?? []),
   );
+}
+
+export function recordsOnlyIn<Item>(table: Table<Item>, other: Table<unknown>): readonly Item[] {
+  return [...table].flatMap(([id, item]) => (other.has(id) ? [] : [item]));
+}
+
+/** Returns one change for each record whose two versions `describe` finds differences between. */
+export function findEditedRecords<Item>(
+  before: Table<Item>,
+  after: Table<Item>,
+  describe: (previous: Item, current: Item) => readonly string[],
+  identify: (current: Item, previous: Item) => Pick<DesignChange, "subject" | "elementIds" | "markerText">,
+): readonly DesignChange[] {
+  return [...after].flatMap(([id, current]) => {
+    const previous = before.get(id) ?? current;
+    const description = previous === current ? "" : describe(previous, current).join(", ");
+    return description === "" ? [] : { changeType: "changed", description, ...identify(current, previous) };
+  });
 }

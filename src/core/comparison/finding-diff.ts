@@ -14,6 +14,7 @@ import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
@@ -153,15 +154,14 @@ export function mergeDuplicateChanges(changes: readonly FindingChange[]): readon
 
 /** Returns a summary such as "2 new risks, 1 resolved; 5 unchanged." */
 export function summarizeFindingDiff({ came: added, went: resolved, masked, unchangedCount }: FindingDiff): string {
-  const formatRisks = (count: number, prefix = "") => `${count} ${prefix}${count === 1 ? "risk" : "risks"}`;
   const changesText =
     added.length > 0
-      ? `${formatRisks(added.length, "new ")}${resolved.length > 0 ? `, ${resolved.length} resolved` : ""}`
+      ? `${formatQuantity(added.length, "new risk")}${resolved.length > 0 ? `, ${resolved.length} resolved` : ""}`
       : resolved.length > 0
-        ? `${formatRisks(resolved.length)} resolved`
+        ? `${formatQuantity(resolved.length, "risk")} resolved`
         : "No new or resolved risks";
   const unchangedText = unchangedCount === 0 ? "" : `; ${unchangedCount} unchanged`;
-  const maskedText = masked.length === 0 ? "" : ` Current failures mask ${formatRisks(masked.length)}.`;
+  const maskedText = masked.length === 0 ? "" : ` Current failures mask ${formatQuantity(masked.length, "risk")}.`;
   return `${changesText}${unchangedText}.${maskedText}`;
 }
 

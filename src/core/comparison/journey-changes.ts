@@ -7,32 +7,27 @@ import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { VersionPair } from "./compared-version.ts";
-import type { DesignChange } from "./design-change.ts";
-import { describeChangedFields } from "./design-change.ts";
+import { type DesignChange, describeChangedFields, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
 
 /** Finds added, removed, and changed journeys, including changes to traffic and SLOs. */
 export function findJourneyChanges({ before, after }: VersionPair): readonly DesignChange[] {
   const [earlier, later] = [before.design, after.design];
   const journeysOnlyIn = (changeType: "new" | "gone", design: Design, other: Design) =>
-    [...design.journeys.values()]
-      .filter(({ id }) => !other.journeys.has(id))
-      .map((journey) => ({
-        changeType,
-        subject: recordName(journey),
-        description: `journey from ${nodeName(design, journey.source)}, ${formatTraffic(design, journey)}`,
-        elementIds: [],
-      }));
+    recordsOnlyIn(design.journeys, other.journeys).map((journey) => ({
+      changeType,
+      subject: recordName(journey),
+      description: `journey from ${nodeName(design, journey.source)}, ${formatTraffic(design, journey)}`,
+      elementIds: [],
+    }));
   return [
     ...journeysOnlyIn("new", later, earlier),
     ...journeysOnlyIn("gone", earlier, later),
-    ...[...later.journeys.values()].flatMap((journey): readonly DesignChange[] => {
-      const previous = earlier.journeys.get(journey.id);
-      const changes =
-        previous === undefined || previous === journey ? [] : describeJourneyChanges(previous, journey, earlier, later);
-      return changes.length === 0
-        ? []
-        : [{ changeType: "changed", subject: recordName(journey), description: changes.join(", "), elementIds: [] }];
-    }),
+    ...findEditedRecords(
+      earlier.journeys,
+      later.journeys,
+      (previous, journey) => describeJourneyChanges(previous, journey, earlier, later),
+      (journey) => ({ subject: recordName(journey), elementIds: [] }),
+    ),
   ];
 }
 
@@ -68,7 +63,7 @@ function describeJourneyChanges(previous: Journey, current: Journey, before: Des
     ...(recordName(previous) === recordName(current) ? [] : [`renamed from ${recordName(previous)}`]),
     ...settingFormatters.flatMap((format) => {
       const [earlier, later] = [format(previous, before), format(current, after)];
-      return earlier === later ? [] : [`${earlier === "" ? "none" : earlier} → ${later === "" ? "none" : later}`];
+      return earlier === later ? [] : [`${earlier || "none"} → ${later || "none"}`];
     }),
     ...unique([...(previous.route ?? []), ...(current.route ?? [])].map(({ caller }) => caller)).flatMap((id) =>
       after.nodes.has(id)

@@ -9,7 +9,7 @@ import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { VersionPair } from "./compared-version.ts";
-import type { DesignChange } from "./design-change.ts";
+import { type ChangeType, type DesignChange, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
 
 /** Finds changes to everything except the components, connections, and journeys. */
 export function findMetadataChanges({ before, after }: VersionPair): readonly DesignChange[] {
@@ -65,21 +65,18 @@ function recordChanges<Item extends { readonly id: string }>(
   content = (item: Item): unknown => item,
   isOnCanvas = false,
 ): readonly DesignChange[] {
-  const toChange = (changeType: DesignChange["changeType"], item: Item, description = ""): DesignChange => ({
-    changeType,
-    subject: nameOf(item),
-    description,
-    elementIds: isOnCanvas ? [item.id] : [],
-  });
+  const identify = (item: Item) => ({ subject: nameOf(item), elementIds: isOnCanvas ? [item.id] : [] });
+  const onlyIn = (changeType: ChangeType, table: Table<Item>, other: Table<Item>) =>
+    recordsOnlyIn(table, other).map((item) => ({ changeType, description: "", ...identify(item) }));
   return [
-    ...[...after.values()].filter(({ id }) => !before.has(id)).map((item) => toChange("new", item)),
-    ...[...before.values()].filter(({ id }) => !after.has(id)).map((item) => toChange("gone", item)),
-    ...[...after.values()].flatMap((item) => {
-      const previous = before.get(item.id);
-      return previous === undefined || sameJson(content(previous), content(item))
-        ? []
-        : [toChange("changed", item, "edited")];
-    }),
+    ...onlyIn("new", after, before),
+    ...onlyIn("gone", before, after),
+    ...findEditedRecords(
+      before,
+      after,
+      (previous, item) => (sameJson(content(previous), content(item)) ? [] : ["edited"]),
+      identify,
+    ),
   ];
 }
 

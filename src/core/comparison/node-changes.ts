@@ -9,8 +9,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
-import type { DesignChange } from "./design-change.ts";
-import { describeChangedFields } from "./design-change.ts";
+import { type DesignChange, describeChangedFields, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";
 
 /** Finds added, removed, and changed components. `findMoves` reports position changes. */
@@ -18,29 +17,18 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
   const { before, after } = compared;
   const [earlier, later] = [before.design.nodes, after.design.nodes];
   return [
-    ...[...later.values()]
-      .filter(({ id }) => !earlier.has(id))
-      .map((node) => describeAddedOrRemoved("new", node, after, compared)),
-    ...[...earlier.values()]
-      .filter(({ id }) => !later.has(id))
-      .map((node) => describeAddedOrRemoved("gone", node, before, compared)),
-    ...[...later.values()].flatMap((node): readonly DesignChange[] => {
-      const previous = earlier.get(node.id);
-      const changes = previous === undefined || previous === node ? [] : describeNodeChanges(previous, node, compared);
-      const machine = node.settings?.["machine"];
-      const isSwap = typeof machine === "string" && machine !== previous?.settings?.["machine"];
-      return changes.length === 0
-        ? []
-        : [
-            {
-              changeType: "changed",
-              subject: recordName(node),
-              description: changes.join(", "),
-              ...(isSwap && { markerText: machine }),
-              elementIds: [node.id],
-            },
-          ];
-    }),
+    ...recordsOnlyIn(later, earlier).map((node) => describeAddedOrRemoved("new", node, after, compared)),
+    ...recordsOnlyIn(earlier, later).map((node) => describeAddedOrRemoved("gone", node, before, compared)),
+    ...findEditedRecords(
+      earlier,
+      later,
+      (previous, node) => describeNodeChanges(previous, node, compared),
+      (node, previous) => {
+        const machine = node.settings?.["machine"];
+        const isSwap = typeof machine === "string" && machine !== previous.settings?.["machine"];
+        return { subject: recordName(node), ...(isSwap && { markerText: machine }), elementIds: [node.id] };
+      },
+    ),
   ];
 }
 

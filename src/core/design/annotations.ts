@@ -1,6 +1,6 @@
 import type { Annotation, ArrowEnd, Design, Position } from "./document.ts";
 import { annotationSize } from "./geometry/annotation-text.ts";
-import { zeroPoint } from "./geometry/box.ts";
+import { centerOf, offsetBetween, zeroPoint } from "./geometry/box.ts";
 import { nodeSize } from "./node-sizes.ts";
 import { absolutePosition } from "./queries.ts";
 
@@ -25,14 +25,14 @@ export function detachArrowEnds(design: Design, arrow: Annotation, isRetained: (
     ...arrow,
     ends: arrow.ends.map((end) => {
       const attachedId = attachedItemId(end);
-      return attachedId === undefined || isRetained(attachedId) ? end : centerOf(design, attachedId, origin);
+      return attachedId === undefined || isRetained(attachedId) ? end : centerOfItem(design, attachedId, origin);
     }),
   };
 }
 
-function centerOf(design: Design, id: string, origin: Position): Position {
-  const { x, y } = absolutePosition(design, id) ?? origin;
+function centerOfItem(design: Design, id: string, origin: Position): Position {
+  const position = absolutePosition(design, id) ?? origin;
   const annotation = design.annotations.get(id);
-  const { width, height } = annotation ? annotationSize(annotation) : (design.nodes.get(id)?.size ?? nodeSize);
-  return { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
+  const size = annotation ? annotationSize(annotation) : (design.nodes.get(id)?.size ?? nodeSize);
+  return offsetBetween(origin, centerOf({ ...position, ...size }));
 }

@@ -1,7 +1,7 @@
-import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Change, RecordChange, TableChange } from "./change.ts";
 import type { TableName } from "./document.ts";
+import { ownField } from "./json-value.ts";
 import { boxStyleFields, lineStyleFields } from "./style/style-schema.ts";
 
 /**
@@ -66,26 +66,23 @@ export function changeScopeOf({ name: _, about: __, text: ___, requirements, pri
 
 function tableScopeOf({ recordScope, fields }: TableScope, { records, order }: TableChange<object>): ChangeScope {
   if (order !== undefined) return recordScope;
-  return widestScope(records.map((record) => recordScopeOf(record, recordScope, new Map(Object.entries(fields)))));
+  return widestScope(records.map((record) => recordScopeOf(record, recordScope, fields)));
 }
 
 function recordScopeOf(
   { before, after }: RecordChange<object>,
   recordScope: ChangeScope,
-  fields: ReadonlyMap<string, ChangeScope>,
+  fields: TableScope["fields"],
 ): ChangeScope {
   if (before === undefined || after === undefined) return recordScope;
-  const oldFields = new Map<string, unknown>(Object.entries(before));
-  const newFields = new Map<string, unknown>(Object.entries(after));
-  const changed = unique([...oldFields.keys(), ...newFields.keys()]).filter(
-    (key) => !sameJson(oldFields.get(key), newFields.get(key)),
+  const changed = Object.keys({ ...before, ...after }).filter(
+    (key) => !sameJson(Reflect.get(before, key), Reflect.get(after, key)),
   );
-  const isRelabeled = (key: string): boolean =>
-    key === "route" && withoutLabels(oldFields.get(key)) === withoutLabels(newFields.get(key));
-  return widestScope(changed.map((key) => fields.get(key) ?? (isRelabeled(key) ? "drawing" : recordScope)));
+  const isRelabeled = (key: string): boolean => key === "route" && withoutLabels(before) === withoutLabels(after);
+  return widestScope(changed.map((key) => ownField(fields, key) ?? (isRelabeled(key) ? "drawing" : recordScope)));
 }
 
-function withoutLabels(route: unknown): string {
+function withoutLabels({ route }: { readonly route?: unknown }): string {
   return JSON.stringify(route, (key, value: unknown) => (key === "label" ? undefined : value));
 }
 

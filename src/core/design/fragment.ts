@@ -85,11 +85,8 @@ const fragmentSchema = recordOf({
 /** Copies the selected items, the contents of selected containers, and the edges between them. Ignores unknown IDs. */
 export function copyFragment(design: Design, ids: Iterable<string>): Fragment {
   const selected = expandSelection(design, ids);
-  const outermost = <Item extends DesignNode | Annotation>(item: Item): Item => {
-    const anchorId = anchorIdOf(item);
-    if (anchorId !== undefined && selected.has(anchorId)) return item;
-    return reparentItem(design, item, null);
-  };
+  const outermost = <Item extends DesignNode | Annotation>(item: Item): Item =>
+    selected.has(anchorIdOf(item) ?? "") ? item : reparentItem(design, item, null);
   const annotations = [...design.annotations.values()].filter((item) => selected.has(item.id));
   const usedImageIds = new Set(annotations.map(({ image }) => image));
   const images = [...design.images.values()].filter(({ id }) => usedImageIds.has(id));
@@ -97,7 +94,7 @@ export function copyFragment(design: Design, ids: Iterable<string>): Fragment {
     nodes: [...design.nodes.values()].filter((node) => selected.has(node.id)).map(outermost),
     edges: edgesAmong(design, selected),
     annotations: annotations.map((item) => outermost(detachArrowEnds(design, item, (id) => selected.has(id)))),
-    ...(images.length === 0 ? {} : { images }),
+    ...(images.length > 0 && { images }),
     ...recordsOwnedBy(design, selected),
   };
 }
@@ -161,10 +158,7 @@ export function expandSelection(design: Design, ids: Iterable<string>): Readonly
     selected.add(id);
     for (const descendant of descendantsOf(visibleSubset(design), id)) selected.add(descendant);
   }
-  for (const item of design.annotations.values()) {
-    const anchorId = anchorIdOf(item);
-    if (anchorId !== undefined && selected.has(anchorId)) selected.add(item.id);
-  }
+  for (const item of design.annotations.values()) if (selected.has(anchorIdOf(item) ?? "")) selected.add(item.id);
   for (const { id, ends = [] } of design.annotations.values()) {
     const attachedIds = ends.flatMap((end) => attachedItemId(end) ?? []);
     if (attachedIds.length === 2 && attachedIds.every((end) => selected.has(end))) selected.add(id);

@@ -61,8 +61,7 @@ export function guessedValues(record: Guessable): Settings {
 /** Marks the values of these keys as confirmed, so that inference no longer changes them. */
 export function confirmGuesses<Item extends Guessable>(record: Item, keys: readonly string[]): Item {
   if (!keys.some((key) => isGuessed(record, key))) return record;
-  const remaining = Object.entries(record.guessed ?? {}).filter(([key]) => !keys.includes(key));
-  return { ...record, guessed: Object.fromEntries(remaining) };
+  return { ...record, guessed: filterKeys(record.guessed ?? {}, (key) => !keys.includes(key)) };
 }
 
 /** Marks each inferred value that an edit changed as confirmed. */

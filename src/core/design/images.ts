@@ -1,4 +1,5 @@
 import { excluding, sumBy } from "#src/core/util/collections.ts";
+import { without } from "./commands/command-result.ts";
 import type { Design, DesignImage, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
@@ -65,9 +66,7 @@ export function mergeImages(
 export function removeUnusedImages(before: Design, after: Design): Design {
   const usedIn = (design: Design) => allAnnotations(design).flatMap(({ image }) => image ?? []);
   const dropped = excluding(usedIn(before), usedIn(after));
-  return dropped.length === 0
-    ? after
-    : { ...after, images: new Map([...after.images].filter(([id]) => !dropped.includes(id))) };
+  return dropped.length === 0 ? after : { ...after, images: without(after.images, new Set(dropped)) };
 }
 
 const none: Table<never> = new Map<string, never>();

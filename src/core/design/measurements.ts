@@ -1,8 +1,9 @@
 import * as v from "valibot";
+import { filterKeys, hasKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, DesignNode, Journey, Settings } from "./document.ts";
 import { limits } from "./limits.ts";
-import { flag, integerIn, label, listOf, numberIn, ratio, recordOf } from "./schema-builders.ts";
+import { flag, integerIn, label, listOf, numberIn, type Parsed, ratio, recordOf } from "./schema-builders.ts";
 
 /** The latency statistics of a measurement. The percentiles are in ascending order. */
 export const latencyKeys = ["meanMs", "p50Ms", "p90Ms", "p95Ms", "p99Ms"] as const;
@@ -12,24 +13,7 @@ export type LatencyKey = (typeof latencyKeys)[number];
 export type Latencies = { readonly [Key in LatencyKey]?: number };
 
 /** The observed behavior of a component or journey at one load. It affects no metric. */
-export interface Measurement extends Latencies {
-  /** Completed requests across all instances, including failed ones. */
-  readonly ratePerSecond?: number;
-  /** The user count of a closed-loop test. */
-  readonly users?: number;
-  readonly thinkTimeMs?: number;
-  readonly errorRate?: number;
-  /** Only a component has a utilization and an instance count. */
-  readonly utilization?: number;
-  readonly instances?: number;
-  /** The sample size. */
-  readonly requests?: number;
-  /** More requests arrived than completed, so the rate is the capacity and the latency is a growing backlog. */
-  readonly overloaded?: boolean;
-  /** No other traffic ran, as is usual in a load test. */
-  readonly isolated?: boolean;
-  readonly source?: string;
-}
+export type Measurement = Parsed<typeof measurementSchema>;
 
 /** The component or journey that was measured. */
 export interface MeasurementTarget {
@@ -42,7 +26,9 @@ type MeasurementsSchema = v.GenericSchema<unknown, readonly Measurement[]>;
 const time = v.exactOptional(numberIn({ above: 0, most: limits.measuredValue }));
 
 const entries = {
+  /** Completed requests across all instances, including failed ones. */
   ratePerSecond: v.exactOptional(numberIn({ above: 0, most: limits.measuredValue })),
+  /** The user count of a closed-loop test. */
   users: v.exactOptional(integerIn({ least: 1, most: limits.users })),
   thinkTimeMs: v.exactOptional(numberIn({ least: 0, most: limits.measuredValue })),
   meanMs: time,
@@ -51,22 +37,25 @@ const entries = {
   p95Ms: time,
   p99Ms: time,
   errorRate: v.exactOptional(ratio),
+  /** The sample size. */
   requests: v.exactOptional(integerIn({ least: 1 })),
+  /** More requests arrived than completed, so the rate is the capacity and the latency is a growing backlog. */
   overloaded: v.exactOptional(flag),
+  /** No other traffic ran, as is usual in a load test. */
   isolated: v.exactOptional(flag),
   source: v.exactOptional(label),
 };
 
 export const journeyMeasurementsSchema: MeasurementsSchema = listOf(recordOf(entries), limits.measurements);
 
-export const nodeMeasurementsSchema: MeasurementsSchema = listOf(
-  recordOf({
-    ...entries,
-    utilization: v.exactOptional(numberIn({ above: 0, most: 1 })),
-    instances: v.exactOptional(integerIn({ least: 1, most: limits.measuredInstances })),
-  }),
-  limits.measurements,
-);
+const measurementSchema = recordOf({
+  ...entries,
+  /** Only a component has a utilization and an instance count. */
+  utilization: v.exactOptional(numberIn({ above: 0, most: 1 })),
+  instances: v.exactOptional(integerIn({ least: 1, most: limits.measuredInstances })),
+});
+
+export const nodeMeasurementsSchema: MeasurementsSchema = listOf(measurementSchema, limits.measurements);
 
 /** Finds values that contradict each other. It accepts an unvalidated record, and ignores values of the wrong type. */
 export function findMeasurementError(
@@ -116,8 +105,8 @@ export function withCurrentCalibration(node: DesignNode): DesignNode {
   const { calibrated, estimated, ...rest } = node;
   if (calibrated === undefined && estimated === undefined) return node;
   const current = (status: CalibrationStatus) => {
-    const kept = Object.entries(node[status] ?? {}).filter(([key]) => calibrationStatusOf(node, key) === status);
-    return kept.length > 0 && { [status]: Object.fromEntries(kept) };
+    const kept = filterKeys(node[status] ?? {}, (key) => calibrationStatusOf(node, key) === status);
+    return hasKeys(kept) && { [status]: kept };
   };
   return { ...rest, ...current("calibrated"), ...current("estimated") };
 }

@@ -1,4 +1,4 @@
-import type { Design, DesignEdge, Endpoint, Entity } from "./document.ts";
+import type { Design, DesignEdge, Endpoint, Entity, Table } from "./document.ts";
 import { parseZoneId } from "./ids.ts";
 import { limits } from "./limits.ts";
 import { isDerivedId, ownerId } from "./replica-set-id.ts";
@@ -47,10 +47,18 @@ export function defaultJourneyName(
   source: string,
   operation: "read" | "write",
 ): string {
-  const names = new Set([...design.journeys.values()].map(({ name }) => name));
   const baseName = `${nodeName(design, source).slice(0, limits.labelLength - 16)}: ${operation}s`;
-  let name = baseName;
-  for (let number = 2; names.has(name); number += 1) name = `${baseName} ${number}`;
+  return unusedName(baseName, namesIn(design.journeys));
+}
+
+export function namesIn(table: Table<{ readonly name?: string }>): Set<string | undefined> {
+  return new Set(Array.from(table.values(), ({ name }) => name));
+}
+
+/** Returns the first of "base", "base 2", "base 3", and so on that isn't taken. */
+export function unusedName(base: string, taken: ReadonlySet<string | undefined>): string {
+  let name = base;
+  for (let number = 2; taken.has(name); number += 1) name = `${base} ${number}`;
   return name;
 }
 
@@ -59,7 +67,7 @@ export function defaultJourneyName(
  * container keep their names, because the container distinguishes them.
  */
 export function numberDuplicateNames(before: Design, copied: Design): Design {
-  const names = new Set([...before.nodes.values()].map(({ name }) => name));
+  const names = namesIn(before.nodes);
   const nodes = new Map(copied.nodes);
   for (const node of copied.nodes.values()) {
     const { id, name, parent } = node;
@@ -78,7 +86,5 @@ export function numberDuplicateNames(before: Design, copied: Design): Design {
 
 /** Returns the title, with a number appended if a node already has that name. */
 export function uniqueNodeName(design: Design, title: string): string {
-  const names = new Set([...design.nodes.values()].map(({ name }) => name));
-  if (!names.has(title)) return title;
-  for (let number = 2; ; number += 1) if (!names.has(`${title} ${number}`)) return `${title} ${number}`;
+  return unusedName(title, namesIn(design.nodes));
 }

@@ -1,5 +1,6 @@
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { detachArrowEnds } from "./annotations.ts";
+import { mapRecords, withField } from "./commands/command-result.ts";
 import type { Annotation, Design, Table } from "./document.ts";
 import { pruneViews } from "./prune-views.ts";
 import { withoutBrokenCalls } from "./route.ts";
@@ -43,13 +44,9 @@ function clearInTable<Key extends string, Item extends { readonly [K in Key]?: s
   table: Table<Item>,
   links: readonly { readonly key: Key; readonly target: LinkedTable }[],
 ): Table<Item> {
-  const cleared: [string, Item][] = [];
-  for (const [id, item] of table) {
-    const broken = links.filter(({ key, target }) => item[key] !== undefined && !design[target].has(item[key]));
-    if (broken.length === 0) continue;
-    const remaining = { ...item };
-    for (const { key } of broken) Reflect.deleteProperty(remaining, key);
-    cleared.push([id, remaining]);
-  }
-  return cleared.length === 0 ? table : new Map([...table, ...cleared]);
+  return mapRecords(table, (item) =>
+    links
+      .filter(({ key, target }) => item[key] !== undefined && !design[target].has(item[key]))
+      .reduce((remaining, { key }) => withField(remaining, key, undefined), item),
+  );
 }

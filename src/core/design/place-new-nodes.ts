@@ -1,8 +1,7 @@
 import { appendTo, descending, groupBy, maxOf, unique } from "#src/core/util/collections.ts";
-import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
-import { annotationSize } from "./geometry/annotation-text.ts";
+import type { Design, DesignEdge, DesignNode, Position } from "./document.ts";
+import { annotationSize, relativeBoxOf } from "./geometry/annotation-text.ts";
 import {
-  type Box,
   bottomOf,
   offsetBetween,
   rightOf,
@@ -71,10 +70,10 @@ function placeAround(
   /** Returns a node's size, including its pinned notes. */
   function footprintOf(node: DesignNode): Size {
     const { width, height } = draft.sizeOf(node);
-    const pinned = notes.filter(({ pinnedTo }) => pinnedTo === node.id).map((note) => boxOf(note));
+    const pinned = notes.filter(({ pinnedTo }) => pinnedTo === node.id).map(relativeBoxOf);
     return {
-      width: maxOf(pinned, (note) => rightOf(note), width),
-      height: maxOf(pinned, (note) => bottomOf(note), height),
+      width: maxOf(pinned, rightOf, width),
+      height: maxOf(pinned, bottomOf, height),
     };
   }
 
@@ -84,11 +83,11 @@ function placeAround(
     const freeNotes = notes.filter(({ pinnedTo, parent = null }) => pinnedTo === undefined && parent === level);
     draft.open(
       nodes.filter(({ id }) => !added.has(id)),
-      freeNotes.map((note) => [note.id, boxOf(note)]),
+      freeNotes.map((note) => [note.id, relativeBoxOf(note)]),
     );
     for (const note of notes) {
       const subject = boxes.get(note.pinnedTo ?? "");
-      if (subject) boxes.set(note.id, boxOf(note, subject));
+      if (subject) boxes.set(note.id, { ...annotationSize(note), ...translate(subject, note.position ?? zeroPoint) });
     }
     const wasEmpty = boxes.size === 0;
     const corner = container && originIn(container);
@@ -111,10 +110,6 @@ function placeAround(
   const levels = unique([...newContainers, ...[...ids].flatMap((id) => ancestorsOf(design, id))]);
   for (const level of [...levels.sort(descending((id) => ancestorsOf(design, id).length)), null]) placeLevel(level);
   return { positions, sizes };
-}
-
-function boxOf(note: Annotation, origin: Position = zeroPoint): Box {
-  return { ...translate(origin, note.position ?? zeroPoint), ...annotationSize(note) };
 }
 
 /**

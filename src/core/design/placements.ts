@@ -1,4 +1,5 @@
 import { sameJson } from "#src/core/util/same-json.ts";
+import { mapRecords } from "./commands/command-result.ts";
 import type { Annotation, Design, DesignNode, Position } from "./document.ts";
 import type { Size } from "./geometry/box.ts";
 import { canvasItem, canvasItems } from "./queries.ts";
@@ -12,15 +13,17 @@ export interface Placements {
 
 /** Applies positions and sizes without validating them. Unchanged items keep their object identity. */
 export function withPlacements(design: Design, { positions, sizes }: Placements): Design {
-  const nodes = new Map(design.nodes);
-  const annotations = new Map(design.annotations);
-  for (const id of new Set([...positions.keys(), ...(sizes?.keys() ?? [])])) {
-    const node = nodes.get(id);
-    const annotation = annotations.get(id);
-    if (node !== undefined) nodes.set(id, withGeometry(node, positions.get(id), sizes?.get(id)));
-    else if (annotation !== undefined) annotations.set(id, withGeometry(annotation, positions.get(id), sizes?.get(id)));
-  }
-  return { ...design, nodes, annotations };
+  const place = <Item extends DesignNode | Annotation>(item: Item, id: string): Item => {
+    const [position, size] = [positions.get(id), sizes?.get(id)];
+    if (!position && !size) return item;
+    const moved: Item = {
+      ...item,
+      ...(position && { position: { x: position.x + 0, y: position.y + 0 } }),
+      ...(size && { size: { width: size.width, height: size.height } }),
+    };
+    return sameJson(moved, item) ? item : moved;
+  };
+  return { ...design, nodes: mapRecords(design.nodes, place), annotations: mapRecords(design.annotations, place) };
 }
 
 /** Returns the positions and sizes that differ between two versions of a design. */
@@ -32,13 +35,4 @@ export function placementBetween(before: Design, after: Design): Required<Placem
     if (size && !sameJson(size, old?.size)) sizes.set(id, size);
   }
   return { positions, sizes };
-}
-
-function withGeometry<Item extends DesignNode | Annotation>(item: Item, position?: Position, size?: Size): Item {
-  const moved: Item = {
-    ...item,
-    ...(position === undefined ? {} : { position: { x: position.x + 0, y: position.y + 0 } }),
-    ...(size === undefined ? {} : { size: { width: size.width, height: size.height } }),
-  };
-  return sameJson(moved, item) ? item : moved;
 }

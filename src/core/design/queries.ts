@@ -112,6 +112,10 @@ export function isScheduledJourney({ nodes, journeys }: Design, id: string): boo
   return nodes.get(journeys.get(id)?.source ?? "")?.kind === "task-scheduler";
 }
 
+export function notesPinnedTo({ annotations }: Design, id: string): Annotation[] {
+  return [...annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
+}
+
 /** Returns the node or annotation with the ID. */
 export function canvasItem({ nodes, annotations }: Design, id: string): DesignNode | Annotation | undefined {
   return nodes.get(id) ?? annotations.get(id);

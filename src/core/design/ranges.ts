@@ -1,5 +1,6 @@
 import * as v from "valibot";
-import { hasKeys, isObject } from "#src/core/util/collections.ts";
+import { isObject, nonEmpty } from "#src/core/util/collections.ts";
+import { withField } from "./commands/command-result.ts";
 import type { DesignEdge, DesignNode, Journey, Ranges, SettingRange } from "./document.ts";
 import { edgeSettingFields, edgeSettingsSchema } from "./edge-settings.ts";
 import type { KindDirectory } from "./kind-directory.ts";
@@ -34,13 +35,14 @@ function widenToInclude(value: number, [low, high]: SettingRange): SettingRange 
  * Updates uncertainty ranges after their settings change. Widens each range to include the new value, and drops it if
  * the value is missing or a bound is invalid.
  */
-function adjustRanges(
-  ranges: Ranges,
+function adjustRanges<Item extends DesignNode | DesignEdge>(
+  item: Item,
   numberOf: (name: string) => number | null | undefined,
   accepts: (name: string, value: number) => boolean,
-): Ranges {
-  return Object.fromEntries(
-    Object.entries(ranges).flatMap(([name, range]) => {
+): Item {
+  if (item.ranges === undefined) return item;
+  const adjusted: Ranges = Object.fromEntries(
+    Object.entries(item.ranges).flatMap(([name, range]) => {
       const value = numberOf(name);
       if (value === null || value === undefined) return [];
       // A range of zero width marks one value as exact, and says nothing about another.
@@ -48,26 +50,21 @@ function adjustRanges(
       return range.every((bound) => accepts(name, bound)) ? [[name, widenToInclude(value, range)] as const] : [];
     }),
   );
+  return withField(item, "ranges", nonEmpty(adjusted));
 }
 
 /** Updates a node's uncertainty ranges after its settings or kind change. */
 export function adjustNodeRanges(node: DesignNode, kinds: KindDirectory): DesignNode {
-  const { ranges, ...rest } = node;
-  if (ranges === undefined) return node;
-  const adjusted = adjustRanges(
-    ranges,
+  return adjustRanges(
+    node,
     (name) => kinds.numberOf(node.kind, node.settings ?? {}, name),
     (name, value) => checkRangeBound(node, name, value, kinds).length === 0,
   );
-  return hasKeys(adjusted) ? { ...rest, ranges: adjusted } : rest;
 }
 
 /** Updates an edge's uncertainty ranges after its settings change. */
 export function adjustEdgeRanges(edge: DesignEdge): DesignEdge {
-  const { ranges, ...rest } = edge;
-  if (ranges === undefined) return edge;
-  const adjusted = adjustRanges(ranges, (name) => edgeNumberOf(edge.settings, name), isValidEdgeSetting);
-  return hasKeys(adjusted) ? { ...rest, ranges: adjusted } : rest;
+  return adjustRanges(edge, (name) => edgeNumberOf(edge.settings, name), isValidEdgeSetting);
 }
 
 /** Updates a journey's uncertainty range after its rate changes. */

@@ -2,40 +2,20 @@ import * as v from "valibot";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, Journey } from "./document.ts";
 import { limits } from "./limits.ts";
-import { choice, idSchema, integerIn, label, listOf, nonNegative, positive, recordOf } from "./schema-builders.ts";
+import {
+  choice,
+  idSchema,
+  integerIn,
+  label,
+  listOf,
+  nonNegative,
+  type Parsed,
+  positive,
+  recordOf,
+} from "./schema-builders.ts";
 
 /** One call in a route. Its fields replace the connection's `calls`, `order`, `operation`, and `condition`. */
-export interface RouteCall {
-  /** ID of a connection that starts at the caller. */
-  readonly edge: string;
-  readonly label?: string;
-  /**
-   * Mean calls per request, or the probability of a call if it's below 1. Defaults to 1. Among a router's targets, a
-   * value below 1 is the target's share of the requests.
-   */
-  readonly calls?: number;
-  /**
-   * Replaces the connection's weight. If any of a router's targets has one, the router picks a target by weight, and
-   * `calls` is never a share.
-   */
-  readonly weight?: number;
-  /** Defaults to the operation of the incoming request. */
-  readonly operation?: "read" | "write";
-  /**
-   * By default, a read of a data store runs on a miss if the caller also reads a cache. `read` and `write` are for a
-   * caller that gets both in one journey.
-   */
-  readonly condition?: "always" | "hit" | "miss" | "read" | "write";
-  /** ID of the cache that `hit` or `miss` refers to. Defaults to the nearest cache in the list. */
-  readonly of?: string;
-  /** Adjacent calls with the same group number run in parallel. */
-  readonly parallel?: number;
-  /**
-   * Lets calls through one router reach different targets. A client's or service's call starts on this path, or on
-   * path 1 by default. A router or proxy makes the call only for requests on this path.
-   */
-  readonly path?: number;
-}
+export type RouteCall = Parsed<typeof callSchema>;
 
 export interface RouteEntry {
   /** ID of a node. It appears once in a route. */
@@ -48,14 +28,34 @@ export interface RouteEntry {
 export type Route = readonly RouteEntry[];
 
 const callSchema = recordOf({
+  /** ID of a connection that starts at the caller. */
   edge: idSchema,
   label: v.exactOptional(label),
+  /**
+   * Mean calls per request, or the probability of a call if it's below 1. Defaults to 1. Among a router's targets, a
+   * value below 1 is the target's share of the requests.
+   */
   calls: v.exactOptional(positive),
+  /**
+   * Replaces the connection's weight. If any of a router's targets has one, the router picks a target by weight, and
+   * `calls` is never a share.
+   */
   weight: v.exactOptional(nonNegative),
+  /** Defaults to the operation of the incoming request. */
   operation: v.exactOptional(choice(["read", "write"])),
+  /**
+   * By default, a read of a data store runs on a miss if the caller also reads a cache. `read` and `write` are for a
+   * caller that gets both in one journey.
+   */
   condition: v.exactOptional(choice(["always", "hit", "miss", "read", "write"])),
+  /** ID of the cache that `hit` or `miss` refers to. Defaults to the nearest cache in the list. */
   of: v.exactOptional(idSchema),
+  /** Adjacent calls with the same group number run in parallel. */
   parallel: v.exactOptional(integerIn({ least: 1 })),
+  /**
+   * Lets calls through one router reach different targets. A client's or service's call starts on this path, or on
+   * path 1 by default. A router or proxy makes the call only for requests on this path.
+   */
   path: v.exactOptional(integerIn({ least: 1, most: limits.edges })),
 });
 

@@ -12,8 +12,8 @@ import { speedSettings } from "#src/core/component-api/deployment/product.ts";
 import { type MachineChoice, sizeSettings, withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { ComponentKind, Preset } from "#src/core/component-api/kind.ts";
 import { shardingSettings } from "#src/core/component-api/sharding.ts";
-import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
-import { withRecord } from "#src/core/design/commands/edit-record.ts";
+import { type CommandResult, omit, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { nodeCommand, withRecord } from "#src/core/design/commands/edit-record.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
@@ -24,14 +24,13 @@ import { filterKeys, findById } from "#src/core/util/collections.ts";
 /** Inference drops its guesses of these if the user chooses another product or hosting than the name suggests. */
 const countSettings = ["instances", "standbys", "partitions", "messageCopies", "members", "zones"];
 
-function nodeCommand<Args>(
+function componentCommand<Args>(
   run: (design: Design, node: DesignNode, kind: ComponentKind, args: Args) => CommandResult,
 ): Command<Args & { readonly id: string }> {
-  return (design, args) => {
-    const node = design.nodes.get(args.id);
-    const kind = catalog.get(node?.kind ?? "");
-    return node && kind ? run(design, node, kind, args) : rejectUnknownId("nodes", args.id);
-  };
+  return nodeCommand((design, node, args) => {
+    const kind = catalog.get(node.kind);
+    return kind ? run(design, node, kind, args) : rejectUnknownId("nodes", node.id);
+  });
 }
 
 /** The `chosen` settings stop being guesses, even if they keep their values. */
@@ -41,8 +40,11 @@ function replaceSettings(
   settings: Settings,
   chosen: readonly string[],
 ): CommandResult {
-  const nodes = put(design.nodes, confirmGuesses(node, chosen));
-  return setSettings({ ...design, nodes }, { id: node.id, settings, kinds: kindDirectory });
+  return setSettings(withRecord(design, "nodes", confirmGuesses(node, chosen)), {
+    id: node.id,
+    settings,
+    kinds: kindDirectory,
+  });
 }
 
 function without(settings: Settings | undefined, keys: readonly string[]): Settings {
@@ -84,7 +86,7 @@ function movedSettings(node: DesignNode, kind: ComponentKind, hosting: string): 
 }
 
 /** Keeps the hosting, unless the machine belongs to another one. */
-export const chooseMachine = nodeCommand<{ readonly choice: MachineChoice }>((design, node, kind, { choice }) => {
+export const chooseMachine = componentCommand<{ readonly choice: MachineChoice }>((design, node, kind, { choice }) => {
   const settings = withMachine(kind, node.settings ?? {}, choice);
   const before = kind.deployment(node.settings)?.hosting;
   if (!before) return replaceSettings(design, node, settings, sizeSettings);
@@ -101,7 +103,7 @@ export const chooseMachine = nodeCommand<{ readonly choice: MachineChoice }>((de
   return replaceSettings(design, node, { ...kept, hosting: hosting.id }, sizeSettings);
 });
 
-export const chooseHosting = nodeCommand<{ readonly hosting: string }>((design, node, kind, { hosting }) => {
+export const chooseHosting = componentCommand<{ readonly hosting: string }>((design, node, kind, { hosting }) => {
   const ofProduct = Object.keys(productDefaults(kind, kind.deployment(node.settings)?.product));
   const chosen = isGuessed(node, "hosting") ? ["hosting", ...countSettings, ...ofProduct] : [];
   return replaceSettings(design, node, movedSettings(node, kind, hosting), chosen);
@@ -115,7 +117,7 @@ function withLogo(result: CommandResult, { id }: DesignNode, kind: ComponentKind
 }
 
 /** Replaces the settings that the type's presets cover. The sharding and the user's other settings stay if they fit. */
-export const choosePreset = nodeCommand<Choice>((design, node, kind, { title, settings }) => {
+export const choosePreset = componentCommand<Choice>((design, node, kind, { title, settings }) => {
   const covered = kind.presets
     .flatMap((preset) => Object.keys(preset.settings))
     .filter((key) => !(key in shardingSettings));
@@ -132,7 +134,7 @@ export const choosePreset = nodeCommand<Choice>((design, node, kind, { title, se
 });
 
 /** Keeps the size, the counts, and a hosting that runs the product. An empty ID selects the type's defaults. */
-export const chooseProduct = nodeCommand<{ readonly productId: string }>((design, node, kind, { productId }) => {
+export const chooseProduct = componentCommand<{ readonly productId: string }>((design, node, kind, { productId }) => {
   const product = findById(kind.products, productId);
   const title = product?.title ?? "";
   const bare = omit(node, "product");
@@ -171,7 +173,7 @@ export function machineOverrides(node: DesignNode, kind: ComponentKind): readonl
   return node.monthlyCost === undefined ? overrides : [...overrides, "monthlyCost"];
 }
 
-export const clearMachineOverrides = nodeCommand<{ readonly keep?: readonly string[] }>(
+export const clearMachineOverrides = componentCommand<{ readonly keep?: readonly string[] }>(
   (design, node, kind, { keep }) => {
     const overrides = machineOverrides(node, kind).filter((key) => !keep?.includes(key));
     // A worker count that was set along with a capacity would still keep the capacity from following the machine.

@@ -8,7 +8,7 @@ import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { appendTo, descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { changeDigits, estimateDigits, roundedExcess } from "#src/core/util/precision.ts";
@@ -31,11 +31,7 @@ interface ElementCost {
 
 /** Returns the nodes and edges with a nonzero cost, most expensive first. A database includes its own replicas. */
 export function costsByElement(design: Design, { cost }: HeadlineReport): readonly ElementCost[] {
-  const linesByElement = new Map<string, CostLine[]>();
-  for (const line of cost.lines) {
-    const key = `${line.of} ${line.of === "node" ? ownerId(line.id) : line.id}`;
-    appendTo(linesByElement, key, line);
-  }
+  const linesByElement = groupBy(cost.lines, ({ of, id }) => `${of} ${of === "node" ? ownerId(id) : id}`);
   return [...linesByElement.values()]
     .flatMap((lines): readonly ElementCost[] => {
       const [first] = lines;

@@ -16,6 +16,11 @@ export function errorMessageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
+/** Returns the code of a caught system error, such as "ENOENT", or an empty string. */
+export function errorCodeOf(error: unknown): string {
+  return error instanceof Error && "code" in error ? String(error.code) : "";
+}
+
 export function valueOrNull<Value>(result: Result<Value, unknown>): Value | null {
   return result.ok ? result.value : null;
 }

@@ -15,7 +15,7 @@ import {
 } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { sumBy, unique } from "#src/core/util/collections.ts";
+import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent, toSingleLine } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -191,7 +191,7 @@ function durationOf(step: Step): number {
       return isAsyncStep(item) || visits === 0 ? 0 : (visits / step.visits) * durationOf(item);
     }
     const times = item.branches.map(({ items }) => sumBy(items, timeOf));
-    return item.type === "parallel" ? Math.max(...times) : sumBy(times, (time) => time);
+    return item.type === "parallel" ? Math.max(...times) : sum(times);
   };
   return ownMsOf(step) + sumBy(step.items, timeOf);
 }

@@ -2,7 +2,7 @@ import type { Design, Scenario } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyName, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
 import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
@@ -16,10 +16,7 @@ export type ViewSubject = Omit<View, "id"> & { readonly name: string };
 
 /** Returns an unsaved view with an unused ID and name, laid out to fit `target`. */
 export function createView(design: Design, subject: ViewSubject, target?: Size): View {
-  const base = subject.name.slice(0, limits.labelLength - 4);
-  const names = Array.from(design.views.values(), (view) => view.name);
-  let name = base;
-  for (let number = 2; names.includes(name); number += 1) name = `${base} ${number}`;
+  const name = unusedName(subject.name.slice(0, limits.labelLength - 4), namesIn(design.views));
   const view = { ...subject, id: nextId(design, `view ${name}`), name };
   return withDiagramLayout(design, view, diagramOf(design, view, target));
 }

@@ -16,7 +16,7 @@ import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
-import { maxOf, minBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, minBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { batchSize } from "../resolve/batches.ts";
@@ -165,8 +165,8 @@ export function consumerUsageOf(compiled: CompiledDesign, prepared: PreparedMode
 /** Capacity assumes the max instance count. If the queues are uneven, the busiest one sets the limit. */
 function ratesOf(modelStation: Station, station: StationResult): ConsumerRates {
   const shares = modelStation.dispatch === "shared-queue" ? null : modelStation.queueFractions;
-  const total = shares?.reduce((sum, share) => sum + share, 0) ?? 1;
-  const busiestFraction = shares === null ? 1 / modelStation.queues : Math.max(...shares) / total;
+
+  const busiestFraction = shares === null ? 1 / modelStation.queues : Math.max(...shares) / sum(shares);
   const queueCapacity =
     station.meanServiceMs > 0 ? (modelStation.servers * 1000) / station.meanServiceMs : Number.POSITIVE_INFINITY;
   const totalCapacity = Number.isFinite(station.meanServiceMs)

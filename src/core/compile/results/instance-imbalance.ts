@@ -1,6 +1,7 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { hashRingImbalance } from "#src/core/engine/queueing/balancing/hash-ring-imbalance.ts";
 import type { InstanceImbalance } from "#src/core/results/loads-report.ts";
+import { sum } from "#src/core/util/collections.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
@@ -20,7 +21,7 @@ export function imbalanceOf(station: Station, router: ResolvedNode | undefined):
 }
 
 export function busiestOverMean({ queueFractions, queues }: Station): number {
-  const total = queueFractions?.reduce((sum, share) => sum + share, 0) ?? 0;
+  const total = sum(queueFractions ?? []);
   return queueFractions === null || total === 0
     ? 1
     : (queueFractions.reduce((max, share) => Math.max(max, share)) * queues) / total;

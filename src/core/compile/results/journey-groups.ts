@@ -1,6 +1,6 @@
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { appendTo, ascending, getOrCreate, indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
@@ -111,12 +111,7 @@ function groupsOf(
       else leader[find(journey)] = find(first);
     }
   }
-  const members = new Map<number, number[]>();
-  for (const journey of nodesOfJourney.keys()) {
-    const root = find(journey);
-    appendTo(members, root, journey);
-  }
-  return [...members.values()].map((journeys) => ({
+  return [...groupBy(nodesOfJourney.keys(), find).values()].map((journeys) => ({
     journeys,
     visited: new Set(journeys.flatMap((journey) => nodesOfJourney[journey] ?? [])),
   }));

@@ -5,7 +5,7 @@ import type { Solution, StationResult } from "#src/core/engine/model/solution.ts
 import type { LoadsReport, NodeDemand, NodeLoad } from "#src/core/results/loads-report.ts";
 import type { QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import type { LimitBasis } from "#src/core/results/verdict-report.ts";
-import { definedFields, maxOf, minBy } from "#src/core/util/collections.ts";
+import { definedFields, maxOf, minBy, sumBy } from "#src/core/util/collections.ts";
 import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -65,8 +65,7 @@ export function trafficOfNodes(compiled: CompiledDesign, solution: Solution) {
     const passed = visits[node.index] ?? 0;
     const errorRate = injectedErrorRate(compiled, node);
     const quotas = quotaReports(compiled, solution, node.index, 1 - errorRate);
-    const refused =
-      passed * errorRate + (quotas?.reduce((sum, { refusedPerSecond }) => sum + refusedPerSecond, 0) ?? 0);
+    const refused = passed * errorRate + sumBy(quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
     if (station === undefined) {
       return {
         passed,

@@ -67,7 +67,7 @@ export function variableWorkByNode(
     const distribution = sequence([distributionOfTime(demand), ...shared]);
     appendTo(members, node.index, { probability, distribution });
   });
-  return mapValues(members, (nodeMembers) => mixByVisitRate(nodeMembers));
+  return mapValues(members, mixByVisitRate);
 }
 
 type Delay = Extract<Program, { readonly op: "delay" }>;

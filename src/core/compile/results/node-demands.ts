@@ -237,5 +237,5 @@ function awaitedStations(model: AnalysisModel, stations: ReadonlySet<number>): R
     }
     return [...found];
   };
-  return mapValues(bodies, (programs) => stationsIn(programs));
+  return mapValues(bodies, stationsIn);
 }

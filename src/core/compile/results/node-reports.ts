@@ -212,8 +212,8 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
       utilization: station.utilization,
       unclippedUtilization: station.offeredUtilization,
       headroom: finiteOrNull(headroom),
-      queueLength: queueLength(station, limit?.shaper ?? null),
-      waitMs: { mean: meanQueueDelayOf(station, limit?.shaper ?? null), p99: waitMs.p99 },
+      queueLength: addMeans(station.meanQueueLength, limit?.shaper?.meanQueueLength),
+      waitMs: { mean: addMeans(station.meanWaitMs, limit?.shaper?.meanWaitMs), p99: waitMs.p99 },
       residenceMs,
       completedPerSecond: station.completedPerSecond,
       rejectedPerSecond:
@@ -261,14 +261,9 @@ function addLatencies(
   return first === null ? null : sequence([first, second]);
 }
 
-function meanQueueDelayOf(station: StationResult, shaper: StationResult | null): number | null {
-  if (shaper === null || station.meanWaitMs === null) return station.meanWaitMs;
-  return shaper.meanWaitMs === null ? null : shaper.meanWaitMs + station.meanWaitMs;
-}
-
-function queueLength(station: StationResult, shaper: StationResult | null): number | null {
-  if (shaper === null || station.meanQueueLength === null) return station.meanQueueLength;
-  return shaper.meanQueueLength === null ? null : shaper.meanQueueLength + station.meanQueueLength;
+/** Adds the mean of a rate limiter's queue to a station's. Null means unbounded. */
+function addMeans(mean: number | null, shaperMean: number | null = 0): number | null {
+  return mean === null || shaperMean === null ? null : shaperMean + mean;
 }
 
 /**

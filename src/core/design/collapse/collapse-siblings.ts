@@ -4,7 +4,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { omit, put } from "../commands/command-result.ts";
 import { addNode } from "../commands/node-commands.ts";
 import type { Command, Design, DesignNode, Position } from "../document.ts";
-import { annotationSize } from "../geometry/annotation-text.ts";
+import { relativeBoxOf } from "../geometry/annotation-text.ts";
 import { manhattanDistance, type Size, zeroPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import { nextId } from "../ids.ts";
@@ -13,7 +13,7 @@ import { limits } from "../limits.ts";
 import { uniqueNodeName } from "../names.ts";
 import { columnGap, containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
 import { type Placements, withPlacements } from "../placements.ts";
-import { absolutePosition, childrenOf, needsLayout } from "../queries.ts";
+import { absolutePosition, childrenOf, needsLayout, notesPinnedTo } from "../queries.ts";
 import { closeGaps } from "./close-gaps.ts";
 import type { SiblingSet } from "./find-siblings.ts";
 import { setCollapsed } from "./set-collapsed.ts";
@@ -84,9 +84,7 @@ function stack(design: Design, groupId: string, members: SiblingSet): Placements
   let [x, y, right, bottom] = [0, 0, containerPadding.side - columnGap, 0];
   for (const [index, { id }] of members.entries()) {
     if (index % rows === 0) [x, y] = [right + columnGap, containerPadding.top];
-    const notes = [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
-    const boxes = [nodeSize, ...notes.map((note) => ({ ...note.position, ...annotationSize(note) }))];
-    const bounds = boundingBoxOf(boxes.map((box) => ({ x: 0, y: 0, ...box })));
+    const bounds = boundingBoxOf([{ ...zeroPoint, ...nodeSize }, ...notesPinnedTo(design, id).map(relativeBoxOf)]);
     positions.set(id, { x: x - bounds.x, y: y - bounds.y });
     [right, bottom] = [Math.max(right, x + bounds.width), Math.max(bottom, y + bounds.height)];
     y += bounds.height + rowGap;

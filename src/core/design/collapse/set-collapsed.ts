@@ -1,12 +1,12 @@
 import { addTo, descending, idsOf } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
-import { annotationSize } from "../geometry/annotation-text.ts";
+import { relativeBoxOf } from "../geometry/annotation-text.ts";
 import { type Box, bottomOf, rightOf, type Size, zeroPoint } from "../geometry/box.ts";
 import { shownSize } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { containerPadding, emptyContainerSize } from "../node-sizes.ts";
-import { ancestorsOf, needsLayout } from "../queries.ts";
+import { ancestorsOf, needsLayout, notesPinnedTo } from "../queries.ts";
 import { visibleSubset } from "../views/view.ts";
 import { minCardMembers } from "./find-siblings.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
@@ -42,13 +42,12 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
   if (needsLayout(design)) return next;
 
   const sizeOf = (node: DesignNode): Size => shownSize(node, isContainer);
-  const notesOn = (id: string) => [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
   const itemsIn = (level: string | undefined): readonly LevelItem[] => [
     ...[...visibleSubset(design).nodes.values()]
       .filter(({ parent }) => parent === level)
       .map((node): LevelItem => {
         const [box, nextSize] = [{ x: 0, y: 0, ...node.position, ...sizeOf(node) }, sizeOf(nodes.get(node.id) ?? node)];
-        return { id: node.id, role: "solid", box, nextSize, notes: notesOn(node.id).map(boxOf) };
+        return { id: node.id, role: "solid", box, nextSize, notes: notesPinnedTo(design, node.id).map(relativeBoxOf) };
       }),
     ...[...design.annotations.values()]
       .filter(({ parent, pinnedTo }) => parent === level && pinnedTo === undefined)
@@ -57,8 +56,7 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
 
   // A group's size depends on its members, so the innermost groups come first.
   const groups = new Set(toggled.flatMap(({ id }) => [id, ...ancestorsOf(design, id)]));
-  const depths = new Map([...groups].map((id) => [id, ancestorsOf(design, id).length]));
-  const levels = [...groups].sort(descending((item) => depths.get(item) ?? 0));
+  const levels = [...groups].sort(descending((id) => ancestorsOf(design, id).length));
   for (const level of [...levels, undefined]) {
     const group = nodes.get(level ?? "");
     const items = itemsIn(level);
@@ -78,8 +76,8 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
         const resized = isStretched ? { ...annotation, size: { width: to.width, height: to.height } } : annotation;
         annotations.set(id, moved(resized, box, to));
       }
-      for (const note of notesOn(id))
-        annotations.set(note.id, moved(note, boxOf(note), noteAfterResize(boxOf(note), box, nextSize)));
+      for (const note of notesPinnedTo(design, id))
+        annotations.set(note.id, moved(note, relativeBoxOf(note), noteAfterResize(relativeBoxOf(note), box, nextSize)));
     }
   }
   return next;
@@ -90,16 +88,12 @@ export function withAllExpanded(design: Design, isContainer: IsContainer): Desig
   return setCollapsed(design, { ids: design.nodes.keys(), isCollapsed: false, isContainer });
 }
 
-function boxOf(annotation: Annotation): Box {
-  return { x: 0, y: 0, ...annotation.position, ...annotationSize(annotation) };
-}
-
 function levelItemOf(annotation: Annotation): readonly LevelItem[] {
   const { id, type, ends } = annotation;
   const freeEnd = ends === undefined ? zeroPoint : ends.find((end) => "x" in end);
   // An arrow that's attached at both ends follows them, and an annotation without a position isn't drawn.
   if (freeEnd === undefined || (ends === undefined && annotation.position === undefined)) return [];
-  const { x, y, width, height } = boxOf(annotation);
+  const { x, y, width, height } = relativeBoxOf(annotation);
   const role = type === "frame" ? "frame" : type === "freehand" || type === "arrow" ? "mark" : "solid";
   const nextSize = { width, height };
   return [{ id, role, box: { x: x + freeEnd.x, y: y + freeEnd.y, ...nextSize }, nextSize, notes: [] }];

@@ -21,7 +21,7 @@ import {
   rejectUnknownId,
   withField,
 } from "./command-result.ts";
-import { withRecord } from "./edit-record.ts";
+import { nodeCommand, withRecord } from "./edit-record.ts";
 import { setSettings } from "./setting-commands.ts";
 
 export interface FittedSetting {
@@ -48,7 +48,7 @@ export const applyCalibration: Command<CalibrationArgs> = (design, { target, mea
   return applyEach(
     measured.value,
     groupBy(changes, ({ node }) => node),
-    (changed, [id, own]) => setFitted(changed, id, own, kinds),
+    (changed, [id, own]) => setFitted(changed, { id, changes: own, kinds }),
   );
 };
 
@@ -66,9 +66,7 @@ function setMeasurements(design: Design, { type, id }: MeasurementTarget, list: 
   );
 }
 
-function setFitted(design: Design, id: string, changes: readonly FittedSetting[], kinds: KindDirectory): CommandResult {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
+const setFitted = nodeCommand<Pick<CalibrationArgs, "changes" | "kinds">>((design, node, { changes, kinds }) => {
   const keys = changes.map(({ setting }) => setting);
   const merge = (before: object | undefined, fitted: readonly FittedSetting[]) =>
     Object.fromEntries([
@@ -83,5 +81,5 @@ function setFitted(design: Design, id: string, changes: readonly FittedSetting[]
     calibrated: merge(node.calibrated, withStatus("calibrated")),
     estimated: merge(node.estimated, withStatus("estimated")),
   });
-  return setSettings(withRecord(design, "nodes", labeled), { id, settings, kinds });
-}
+  return setSettings(withRecord(design, "nodes", labeled), { id: node.id, settings, kinds });
+});

@@ -1,4 +1,5 @@
 import { recordName } from "#src/core/design/names.ts";
+import { excluding, indexById } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, DesignEdge, DesignNode, JsonValue, Table } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
@@ -6,8 +7,8 @@ import { ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { callsFrom } from "../queries.ts";
 import { label } from "../schema-builders.ts";
-import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId, withField } from "./command-result.ts";
-import { addRecord, withRecord } from "./edit-record.ts";
+import { applyIfValid, nonBlank, omit, recordPath, reject, withField } from "./command-result.ts";
+import { addRecord, edgeCommand, withRecord } from "./edit-record.ts";
 import { edgeCheck } from "./record-checks.ts";
 
 /** Appends an edge. By default, it becomes the last call that its source makes. */
@@ -57,43 +58,29 @@ export function replicaSetting(
 }
 
 /** A blank name clears the edge's label. */
-export const renameEdge: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const renameEdge = edgeCommand<{ readonly name: string }>((design, edge, { name }) => {
   const errors = new ValidationErrorList();
-  checkShape(label, name, [...recordPath(design, "edges", id), "name"], errors);
+  checkShape(label, name, [...recordPath(design, "edges", edge.id), "name"], errors);
   const renamed = withField<DesignEdge, "name">(omit(edge, "literalName"), "name", nonBlank(name));
   return applyIfValid(errors, () => (edge.name === renamed.name ? design : withRecord(design, "edges", renamed)));
-};
+});
 
-interface ReorderEdgeArgs {
-  readonly id: string;
-  /** New zero-based index among the source's calls. The index determines the call order. */
-  readonly index: number;
-}
-
-/** Reorders a source's calls. Other sources' edges and `drawnOnly` edges keep their indexes in the file. */
-export const reorderEdge: Command<ReorderEdgeArgs> = (design, { id, index }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+/**
+ * Moves a call to a zero-based index among its source's calls, which determines the call order. Other sources' edges
+ * and `drawnOnly` edges keep their indexes in the file.
+ */
+export const reorderEdge = edgeCommand<{ readonly index: number }>((design, edge, { index }) => {
   const siblings = callsFrom(design, edge.source);
   if (!Number.isInteger(index) || index < 0 || index >= siblings.length) {
     return reject({
       code: "bad-value",
-      path: recordPath(design, "edges", id),
+      path: recordPath(design, "edges", edge.id),
       message: `Index ${index} is out of range for ${siblings.length} connections.`,
       expected: `an integer from 0 to ${siblings.length - 1}`,
     });
   }
   if (siblings[index] === edge) return succeed(design);
-  const ordered = siblings.filter((sibling) => sibling !== edge);
-  ordered.splice(index, 0, edge);
-  const next = ordered.values();
-  const edges = new Map<string, DesignEdge>();
-  for (const current of design.edges.values()) {
-    const isSibling = current.source === edge.source && current.drawnOnly !== true;
-    const replacement = isSibling ? (next.next().value ?? current) : current;
-    edges.set(replacement.id, replacement);
-  }
-  return succeed({ ...design, edges });
-};
+  const ordered = excluding(siblings, [edge]).toSpliced(index, 0, edge);
+  const edges = [...design.edges.values()].map((current) => ordered[siblings.indexOf(current)] ?? current);
+  return succeed({ ...design, edges: indexById(edges) });
+});

@@ -11,7 +11,7 @@ import {
   scenarioSchema,
   viewSchema,
 } from "../design-schema.ts";
-import type { Design, DesignNode, RecordOf, Table, TableName } from "../document.ts";
+import type { Command, Design, DesignNode, RecordOf, Table, TableName } from "../document.ts";
 import { type Path, quote, type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
 import { isOnCanvas } from "../ids.ts";
 import { limits } from "../limits.ts";
@@ -44,6 +44,20 @@ export type Identified<Name extends TableName> = RecordOf<Name> & { readonly id:
 export function tableOf<Name extends TableName>(design: Design, table: Name): Table<Identified<Name>> {
   return design[table] as Table<Identified<Name>>;
 }
+
+function commandsOn<Name extends TableName>(table: Name) {
+  return <Args>(
+    run: (design: Design, record: Identified<Name>, args: Args) => CommandResult,
+  ): Command<Args & { readonly id: string }> =>
+    (design, args) => {
+      const record = tableOf(design, table).get(args.id);
+      return record === undefined ? rejectUnknownId(table, args.id) : run(design, record, args);
+    };
+}
+
+/** These define a command on the node or edge that its `id` argument names. It rejects an unknown ID. */
+export const nodeCommand = commandsOn("nodes");
+export const edgeCommand = commandsOn("edges");
 
 /** Appends a record, or replaces it in place, without validation. */
 export function withRecord<Name extends TableName>(design: Design, table: Name, item: Identified<Name>): Design {

@@ -1,16 +1,16 @@
-import { definedFields, lookUpAll } from "#src/core/util/collections.ts";
+import { definedFields, excluding, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "../document.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
-import { annotationSize } from "../geometry/annotation-text.ts";
-import { roundPoint } from "../geometry/box.ts";
+import { relativeBoxOf } from "../geometry/annotation-text.ts";
+import { bottomOf, roundPoint } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import { shownSize } from "../geometry/shown-size.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { ancestorsOf, anchorChainOf, canvasItem, positionIn } from "../queries.ts";
+import { ancestorsOf, anchorChainOf, canvasItem, notesPinnedTo, positionIn } from "../queries.ts";
 import { applyIfValid, checkContainer, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
-import { withRecord } from "./edit-record.ts";
+import { nodeCommand, withRecord } from "./edit-record.ts";
 import { moveNodes } from "./move-nodes.ts";
 import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
@@ -84,24 +84,19 @@ export const setParent: Command<SetParentArgs> = (design, { ids, parent, kinds }
   return applyIfValid(errors, () => changed);
 };
 
-export const fitContainer: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (
-  design,
-  { id, kinds },
-) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
+export const fitContainer = nodeCommand<{ readonly kinds: KindDirectory }>((design, node, { kinds }) => {
   const boxes = [...itemBoxesOf(design, kinds.isContainer)].flatMap(([other, box]) =>
-    canvasItem(design, other)?.parent === id ? [box] : [],
+    canvasItem(design, other)?.parent === node.id ? [box] : [],
   );
   if (boxes.length === 0) return succeed(design);
   const { x, y, width, height } = withContainerPadding(boundingBoxOf(boxes));
 
   return resizeContainer(design, {
-    id,
+    id: node.id,
     size: { width: Math.round(width), height: Math.round(height) },
     position: roundPoint(positionIn(design, node.parent, { x, y })),
   });
-};
+});
 
 export interface DropItemsArgs {
   /** New positions, relative to each item's container before the drop. */
@@ -123,7 +118,7 @@ export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto
   const note = moved.value.annotations.get(first);
   if (onto === undefined || ids.length !== 1 || note === undefined || !pinnableTypes.has(note.type))
     return updateContainment(moved.value, { ids, kinds });
-  const others = [...moved.value.annotations.values()].filter(({ id, pinnedTo }) => pinnedTo === onto && id !== first);
+  const others = excluding(notesPinnedTo(moved.value, onto), [note]);
   const pinnedNote: Annotation = {
     ...omit(note, "parent"),
     pinnedTo: onto,
@@ -137,6 +132,6 @@ const leaderLength = 14;
 
 /** Returns the first free y offset below a node and its pinned notes, relative to the node's top edge. */
 function nextNoteOffset(node: DesignNode | undefined, notes: readonly Annotation[]): number {
-  const bottoms = notes.map((note) => (note.position?.y ?? 0) + annotationSize(note).height);
+  const bottoms = notes.map((note) => bottomOf(relativeBoxOf(note)));
   return Math.max(node ? shownSize(node, () => false).height : 0, ...bottoms) + leaderLength;
 }

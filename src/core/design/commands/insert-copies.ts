@@ -1,5 +1,5 @@
 import { nonEmpty } from "#src/core/util/collections.ts";
-import type { Annotation, Command, Design, DesignNode, Journey, JsonValue, Position } from "../document.ts";
+import type { Annotation, Command, Design, DesignNode, JsonValue, Position } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { edgesAmong, expandSelection, type Fragment, recordsOwnedBy } from "../fragment.ts";
@@ -11,7 +11,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { numberDuplicateNames } from "../names.ts";
 import { anchorIdOf } from "../queries.ts";
-import { applyIfValid, checkContainer, rejectUnknownId, withField } from "./command-result.ts";
+import { applyIfValid, checkContainer, put, rejectUnknownId, withField } from "./command-result.ts";
 import { pasteEntitiesAndEndpoints, pasteRoutes, withJourneySettings, withScenarios } from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
@@ -87,12 +87,12 @@ function insertCopies(
     return reservedId;
   };
   const newJourneyIds = new Map<string, string>();
-  const journeyEntries = sourceJourneys.map((journey): [string, Journey] => {
+  let { journeys } = design;
+  for (const journey of sourceJourneys) {
     const id = reserveId(journey.id);
     newJourneyIds.set(journey.id, id);
-    return [id, { ...journey, id, source: mapId(journey.source) }];
-  });
-  const journeys = journeyEntries.length === 0 ? design.journeys : new Map([...design.journeys, ...journeyEntries]);
+    journeys = put(journeys, { ...journey, id, source: mapId(journey.source) });
+  }
   const nodes = new Map(design.nodes);
   const edges = withJourneySettings(design.edges, source.journeyEdges ?? [], newJourneyIds);
   const annotations = new Map(design.annotations);

@@ -8,14 +8,13 @@ import { confirmEdits, confirmGuesses, isGuessed, singleRateRule, userSettings }
 import { nextId } from "../ids.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { defaultJourneyName } from "../names.ts";
-import { clearBrokenLinks } from "../optional-links.ts";
 import { callsFrom, journeysFrom } from "../queries.ts";
 import { adjustJourneyRanges } from "../ranges.ts";
 import { listedCalls, type Route, type RouteCall, withListedCalls } from "../route.ts";
-import { applyEach, omit, put, rejectUnknownId, without } from "./command-result.ts";
+import { applyEach, mapRecords, omit, put, rejectUnknownId } from "./command-result.ts";
 import type { RecordCheck } from "./edit-record.ts";
 import { addRecord, updateRecord } from "./edit-record.ts";
-import { removeEdgeReferences, withoutEffects } from "./remove-items.ts";
+import { withoutDependents } from "./remove-items.ts";
 
 export const addJourney: Command<{ readonly journey: Journey }> = (design, { journey }) =>
   addRecord(design, "journeys", journey, journeyCheck(design));
@@ -56,15 +55,7 @@ function withCallsOfSource(design: Design, journey: Journey, oldSource: string):
 /** Removes a journey, its spikes, and its per-journey edge settings. Its endpoints stay. */
 export const removeJourney: Command<{ readonly id: string }> = (design, { id }) => {
   if (!design.journeys.has(id)) return rejectUnknownId("journeys", id);
-  const removed = new Set([id]);
-  return succeed(
-    clearBrokenLinks({
-      ...design,
-      journeys: without(design.journeys, removed),
-      edges: removeEdgeReferences(design.edges, new Set(), removed),
-      scenarios: withoutEffects(design.scenarios, new Set(), removed),
-    }),
-  );
+  return succeed(withoutDependents(design, new Set(), new Set([id])));
 };
 
 /**
@@ -129,16 +120,14 @@ function requiredEntries({ edges }: Design, { id, route = [] }: Journey): Route 
 }
 
 function withSamePath(design: Design, id: string, similarId: string): Design {
-  const edges = new Map(design.edges);
-  for (const edge of design.edges.values()) {
+  const edges = mapRecords(design.edges, (edge) => {
     const copied = settingsByJourney.flatMap((key) => {
       const value = edge.settings?.[key];
       if (!isPlainRecord(value) || isGuessed(edge, key) || !Object.hasOwn(value, similarId)) return [];
       return [[key, { ...value, [id]: Number(value[similarId]) }] as const];
     });
-    if (copied.length > 0)
-      edges.set(edge.id, { ...edge, settings: { ...edge.settings, ...Object.fromEntries(copied) } });
-  }
+    return copied.length === 0 ? edge : { ...edge, settings: { ...edge.settings, ...Object.fromEntries(copied) } };
+  });
   return { ...design, edges };
 }
 

@@ -1,11 +1,13 @@
 import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { lengthKeys } from "../collapse/keep-gaps.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Design, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
+import type { Axis } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";
@@ -28,10 +30,6 @@ export const moveNodes: Command<Placements> = (design, { positions, sizes = new 
 
 export type Alignment = "left" | "centre" | "right" | "top" | "middle" | "bottom";
 
-type Axis = "x" | "y";
-
-const lengths = { x: "width", y: "height" } as const;
-
 const alignmentLines: Readonly<Record<Alignment, readonly [axis: Axis, fraction: number]>> = {
   left: ["x", 0],
   centre: ["x", 0.5],
@@ -42,7 +40,7 @@ const alignmentLines: Readonly<Record<Alignment, readonly [axis: Axis, fraction:
 };
 
 function lineAt(box: Box, axis: Axis, fraction: number): number {
-  return box[axis] + box[lengths[axis]] * fraction;
+  return box[axis] + box[lengthKeys[axis]] * fraction;
 }
 
 interface AlignArgs {
@@ -67,12 +65,12 @@ export const distributeItems: Command<AlignArgs & { readonly axis: Axis }> = (de
   const [first, last] = [items.at(0)?.box, items.at(-1)?.box];
   if (first === undefined || last === undefined) return succeed(design);
   const inner = items.slice(1, -1);
-  const space = last[axis] - lineAt(first, axis, 1) - sumBy(inner, ({ box }) => box[lengths[axis]]);
+  const space = last[axis] - lineAt(first, axis, 1) - sumBy(inner, ({ box }) => box[lengthKeys[axis]]);
   const span = lineAt(last, axis, 0.5) - lineAt(first, axis, 0.5);
   return shiftItems(design, inner, axis, (box, index) => {
     const fraction = (index + 1) / (inner.length + 1);
     if (space < 0) return lineAt(first, axis, 0.5) + span * fraction - lineAt(box, axis, 0.5);
-    const filled = sumBy(items.slice(0, index + 1), (item) => item.box[lengths[axis]]);
+    const filled = sumBy(items.slice(0, index + 1), (item) => item.box[lengthKeys[axis]]);
     return first[axis] + filled + space * fraction - box[axis];
   });
 };

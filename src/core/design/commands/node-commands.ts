@@ -1,15 +1,16 @@
-import { definedFields, hasKeys, nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, filterKeys, hasKeys, nonEmpty } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { Command, DesignNode, Settings } from "../document.ts";
 import { checkKind } from "../file/check-references.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
 import { isGuessed, userSettings } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { withCurrentCalibration } from "../measurements.ts";
-import { childrenOf } from "../queries.ts";
+import { canvasItems } from "../queries.ts";
 import { adjustNodeRanges } from "../ranges.ts";
 import { isShape, settleShapes } from "../style/shapes.ts";
-import { applyIfValid, nonBlank, omit, recordPath, reject, rejectUnknownId } from "./command-result.ts";
-import { addRecord, setNodeField, withRecord } from "./edit-record.ts";
+import { applyIfValid, nonBlank, omit, recordPath, reject } from "./command-result.ts";
+import { addRecord, nodeCommand, setNodeField, withRecord } from "./edit-record.ts";
 import { nodeCheck } from "./record-checks.ts";
 
 export const addNode: Command<{ readonly node: DesignNode; readonly kinds: KindDirectory }> = (
@@ -22,7 +23,6 @@ export const renameNode: Command<{ readonly id: string; readonly name: string }>
   setNodeField(design, id, "name", nonBlank(name));
 
 interface ChangeKindArgs {
-  readonly id: string;
   readonly kind: string;
   /** Names of the settings to carry over. Defaults to all. Settings that are invalid for the new kind are dropped. */
   readonly keep?: readonly string[];
@@ -30,12 +30,10 @@ interface ChangeKindArgs {
 }
 
 /** Changes a node's kind. Preserves its name, position, edges, and compatible settings, but not its product. */
-export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, kinds }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
+export const changeKind = nodeCommand<ChangeKindArgs>((design, node, { kind, keep, kinds }) => {
+  const { id } = node;
   const path = recordPath(design, "nodes", id);
-  const hasChildren =
-    [...design.annotations.values()].some((item) => item.parent === id) || childrenOf(design, id).length > 0;
+  const hasChildren = canvasItems(design).some(({ parent }) => parent === id);
   if (kinds.has(kind) && !kinds.isContainer(kind) && hasChildren) {
     const message = `${quote(id)} contains other items, so its type can't change to ${quote(kind)}.`;
     return reject({ code: "not-allowed", path: [...path, "kind"], message, expected: "a group type" });
@@ -45,8 +43,8 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   const withoutSettings = omit(node.guessed === undefined ? base : { ...base, guessed: {} }, "settings");
   const isSameSort = kinds.isContainer(kind) === kinds.isContainer(node.kind);
   const rest = isSameSort ? withoutSettings : omit(omit(withoutSettings, "size"), "collapsed");
-  const carriedOver = Object.entries(userSettings(node)).filter(([key]) => keep?.includes(key) ?? true);
-  const accepted = kinds.has(kind) ? compatibleSettings(kind, Object.fromEntries(carriedOver), kinds) : {};
+  const carriedOver = filterKeys(userSettings(node), (key) => keep?.includes(key) ?? true);
+  const accepted = kinds.has(kind) ? compatibleSettings(kind, carriedOver, kinds) : {};
   const changed = adjustNodeRanges(
     withCurrentCalibration({ ...rest, kind, ...definedFields({ settings: nonEmpty(accepted) }) }),
     kinds,
@@ -58,20 +56,17 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
       ? design
       : settleShapes(withRecord(design, "nodes", changed), id),
   );
-};
+});
 
 /**
  * Drops invalid settings until the rest pass validation. Returns no settings if an error can't be attributed to a key.
  */
 function compatibleSettings(kind: string, settings: Settings, kinds: KindDirectory): Settings {
-  let accepted = settings;
-  while (hasKeys(accepted)) {
-    const invalidKeys = new Set(kinds.checkSettings(kind, accepted).map((error) => error.path[0]));
-    const remaining = Object.entries(accepted).filter(([key]) => !invalidKeys.has(key));
-    if (remaining.length === Object.keys(accepted).length) return invalidKeys.size === 0 ? accepted : {};
-    accepted = Object.fromEntries(remaining);
-  }
-  return accepted;
+  if (!hasKeys(settings)) return settings;
+  const invalidKeys = kinds.checkSettings(kind, settings).map((error) => error.path[0]);
+  if (invalidKeys.length === 0) return settings;
+  const remaining = filterKeys(settings, (key) => !invalidKeys.includes(key));
+  return sameJson(remaining, settings) ? {} : compatibleSettings(kind, remaining, kinds);
 }
 
 /** Null clears the product. */

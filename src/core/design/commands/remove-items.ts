@@ -1,6 +1,6 @@
-import { nonEmpty } from "#src/core/util/collections.ts";
+import { filterKeys, idsOf, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
-import type { Command, Design, DesignEdge, Scenario, Settings, Table } from "../document.ts";
+import type { Command, Design, Scenario, Settings, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { isOnCanvas, parseZoneId } from "../ids.ts";
 import { removeUnusedImages } from "../images.ts";
@@ -37,15 +37,9 @@ export const removeItems: Command<RemoveItemsArgs> = (design, { ids, children = 
   }
   for (const edge of design.edges.values())
     if (removed.has(edge.source) || removed.has(edge.target)) removed.add(edge.id);
-  const removedJourneys = new Set<string>();
-  for (const journey of design.journeys.values()) if (removed.has(journey.source)) removedJourneys.add(journey.id);
-  const remaining: Design = {
-    ...retainItems(design, (id) => !removed.has(id)),
-    journeys: without(design.journeys, removedJourneys),
-    edges: removeEdgeReferences(without(design.edges, removed), removed, removedJourneys),
-    scenarios: withoutEffects(design.scenarios, removed, removedJourneys),
-  };
-  return succeed(clearBrokenLinks(removeUnusedImages(design, remaining)));
+  const journeys = [...design.journeys.values()].filter(({ source }) => removed.has(source));
+  const retained = { ...retainItems(design, (id) => !removed.has(id)), edges: without(design.edges, removed) };
+  return succeed(withoutDependents(removeUnusedImages(design, retained), removed, new Set(idsOf(journeys))));
 };
 
 /** Returns true if the node is removed only because its container is. */
@@ -57,17 +51,19 @@ function isRemovedWithContainer(
   return node !== undefined && removed.has(node) && !explicitIds.includes(node);
 }
 
-/** Removes references to deleted nodes and journeys from edge settings. */
-export function removeEdgeReferences(
-  edges: Table<DesignEdge>,
-  removedNodes: ReadonlySet<string>,
+/** Removes journeys, and every reference to them or to the canvas items in `removed`. */
+export function withoutDependents(
+  design: Design,
+  removed: ReadonlySet<string>,
   removedJourneys: ReadonlySet<string>,
-): Table<DesignEdge> {
-  return mapRecords(edges, (edge) => {
+): Design {
+  const edges = mapRecords(design.edges, (edge) => {
     if (edge.settings === undefined) return edge;
-    const settings = removeSettingReferences(edge.settings, removedNodes, removedJourneys);
+    const settings = removeSettingReferences(edge.settings, removed, removedJourneys);
     return settings === edge.settings ? edge : withField(edge, "settings", nonEmpty(settings));
   });
+  const scenarios = withoutEffects(design.scenarios, removed, removedJourneys);
+  return clearBrokenLinks({ ...design, journeys: without(design.journeys, removedJourneys), edges, scenarios });
 }
 
 function removeSettingReferences(
@@ -81,19 +77,17 @@ function removeSettingReferences(
   for (const name of settingsByJourney) {
     const amounts = settings[name];
     if (!isPlainRecord(amounts) || !Object.keys(amounts).some((journey) => removedJourneys.has(journey))) continue;
-    const remaining = Object.entries(amounts).filter(([journey]) => !removedJourneys.has(journey));
-    changed = { ...changed, [name]: Object.fromEntries(remaining) };
+    changed = { ...changed, [name]: filterKeys(amounts, (journey) => !removedJourneys.has(journey)) };
   }
   return changed;
 }
 
-export function withoutEffects(
+function withoutEffects(
   scenarios: Table<Scenario>,
   removed: ReadonlySet<string>,
   removedJourneys: ReadonlySet<string>,
 ): Table<Scenario> {
   const result = new Map<string, Scenario>();
-  let changed = false;
   for (const [id, scenario] of scenarios) {
     if (scenario.question?.type === "swap" && removed.has(scenario.question.target)) continue;
     const effects = scenario.effects?.filter(
@@ -101,10 +95,9 @@ export function withoutEffects(
         !removedJourneys.has(journey) && !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
     );
     const same = effects === undefined || effects.length === scenario.effects?.length;
-    if (!same) changed = true;
     // Without a name or an effect, nothing of the question is left.
     if (!same && effects.length === 0 && !scenario.name) continue;
     result.set(id, same ? scenario : { ...scenario, effects });
   }
-  return changed || result.size < scenarios.size ? result : scenarios;
+  return sameEntries(scenarios, result) ? scenarios : result;
 }

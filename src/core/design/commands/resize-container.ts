@@ -1,11 +1,10 @@
-import { positionSchema, sizeSchema } from "../design-schema.ts";
-import type { Command, DesignNode, Position } from "../document.ts";
-import { checkShape } from "../file/check-shape.ts";
-import { ValidationErrorList } from "../file/validation-error.ts";
+import { succeed } from "#src/core/util/result.ts";
+import type { Command, Position } from "../document.ts";
 import type { Size } from "../geometry/box.ts";
 import { offsetBetween, translate } from "../geometry/box.ts";
-import { applyIfValid, mapRecords, put, recordPath, rejectUnknownId } from "./command-result.ts";
-import { withRecord } from "./edit-record.ts";
+import { withPlacements } from "../placements.ts";
+import { canvasItems } from "../queries.ts";
+import { moveNodes } from "./move-nodes.ts";
 
 /**
  * Resizes a container, frame, or note. If `position` also changes, as when the user drags the top-left corner, the
@@ -15,39 +14,12 @@ export const resizeContainer: Command<{ readonly id: string; readonly size: Size
   design,
   { id, size, position },
 ) => {
-  const errors = new ValidationErrorList();
-  const node = design.nodes.get(id);
-  const annotation = design.annotations.get(id);
-  const path = recordPath(design, node === undefined ? "annotations" : "nodes", id);
-  checkShape(sizeSchema, size, [...path, "size"], errors);
-  if (position !== undefined) checkShape(positionSchema, position, [...path, "position"], errors);
-  const geometry = position === undefined ? { size } : { size, position };
-  if (annotation !== undefined) {
-    return applyIfValid(errors, () => withRecord(design, "annotations", { ...annotation, ...geometry }));
-  }
-  if (node === undefined) return rejectUnknownId("nodes", id);
-  const before = node.position;
-  return applyIfValid(errors, () => {
-    const resized: DesignNode = { ...node, ...geometry };
-    if (before === undefined || position === undefined) return withRecord(design, "nodes", resized);
-    const shift = offsetBetween(position, before);
-    return {
-      ...design,
-      nodes: put(shiftChildren(design.nodes, id, shift), resized),
-      annotations: shiftChildren(design.annotations, id, shift),
-    };
-  });
+  const resized = moveNodes(design, { positions: new Map(position && [[id, position]]), sizes: new Map([[id, size]]) });
+  const before = design.nodes.get(id)?.position;
+  if (!resized.ok || before === undefined || position === undefined) return resized;
+  const shift = offsetBetween(position, before);
+  const positions = new Map<string, Position>();
+  for (const child of canvasItems(design))
+    if (child.parent === id && child.position) positions.set(child.id, translate(child.position, shift));
+  return succeed(withPlacements(resized.value, { positions }));
 };
-
-function shiftChildren<Item extends { readonly parent?: string; readonly position?: Position }>(
-  table: ReadonlyMap<string, Item>,
-  parent: string,
-  shift: Position,
-): ReadonlyMap<string, Item> {
-  if (shift.x === 0 && shift.y === 0) return table;
-  return mapRecords(table, (item) =>
-    item.parent === parent && item.position !== undefined
-      ? { ...item, position: translate(item.position, shift) }
-      : item,
-  );
-}

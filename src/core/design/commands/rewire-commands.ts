@@ -1,7 +1,7 @@
 import { definedFields, filterKeys, groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
-import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
+import type { Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
 import { edgeSettingFields } from "../edge-settings.ts";
 import { checkId } from "../file/check-id.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
@@ -15,10 +15,9 @@ import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from 
 import { asLive, isShape, touchesShape } from "../style/shapes.ts";
 import { applyIfValid, omit, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
-import { withRecord } from "./edit-record.ts";
+import { edgeCommand, withRecord } from "./edit-record.ts";
 
 interface ReconnectEdgeArgs {
-  readonly id: string;
   readonly source?: string;
   readonly target?: string;
   readonly kinds: KindDirectory;
@@ -28,12 +27,10 @@ interface ReconnectEdgeArgs {
  * Changes an edge's source, target, or both, and resets its route. The edge becomes `drawnOnly` if it can no longer be
  * a call.
  */
-export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, target, kinds }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const reconnectEdge = edgeCommand<ReconnectEdgeArgs>((design, edge, { source, target, kinds }) => {
   const changed = withEnds(edge, source ?? edge.source, target ?? edge.target);
   const errors = new ValidationErrorList();
-  const path = recordPath(design, "edges", id);
+  const path = recordPath(design, "edges", edge.id);
   checkId(changed.source, [...path, "source"], design.nodes, "node", errors);
   checkId(changed.target, [...path, "target"], design.nodes, "node", errors);
   return applyIfValid(errors, () => {
@@ -46,7 +43,7 @@ export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, 
       ),
     );
   });
-};
+});
 
 /** Keeps the line's style, and the side of an end that stays. The rest of its geometry was for the old ends. */
 function withEnds(edge: DesignEdge, source: string, target: string): DesignEdge {
@@ -80,11 +77,9 @@ interface ReversedEdge {
 /**
  * Swaps an edge's source and target. Preserves its settings, except those that depend on the old source's other calls.
  */
-export const reverseEdge: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (design, { id, kinds }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const reverseEdge = edgeCommand<{ readonly kinds: KindDirectory }>((design, edge, { kinds }) => {
   return succeed(withoutBrokenCalls(withRecord(design, "edges", buildReversedEdge(design, edge, kinds).edge)));
-};
+});
 
 export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindDirectory): ReversedEdge {
   const { source, target, settings = {}, route = [], bend, labelAt } = edge;
@@ -101,7 +96,7 @@ export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindD
   const changed: DesignEdge = {
     ...swapped,
     ...definedFields({ settings: nonEmpty(remaining) }),
-    ...(route.length === 0 ? {} : { route: reverseRoute(design, edge, route) }),
+    ...(route.length > 0 && { route: reverseRoute(design, edge, route) }),
   };
   const droppedSettings = edgeSettingFields.filter(({ name }) => droppedNames.has(name)).map(({ title }) => title);
   return { edge: adjustEdgeRanges(markDrawnOnlyIfInvalid(design, changed, kinds)), droppedSettings };
@@ -146,9 +141,7 @@ export interface InsertInEdgeArgs {
  * Splits an edge at a node. The first edge keeps the name and settings, and the second gets defaults. Both keep the
  * line's style, and are routed automatically.
  */
-export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, secondId, kinds }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const insertInEdge = edgeCommand<InsertInEdgeArgs>((design, edge, { node, secondId, kinds }) => {
   if (!design.nodes.has(node)) return rejectUnknownId("nodes", node);
   const { color, line, dash, weight, heads, textSize, targetSide } = edge;
   // A half that no longer touches a shape carries traffic.
@@ -168,28 +161,25 @@ export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, seco
   return added.ok
     ? succeed(withoutBrokenCalls(handOverCalls(added.value, edge, node, () => [{ edge: secondId }])))
     : added;
-};
+});
 
 interface SetDrawnOnlyArgs {
-  readonly id: string;
   readonly drawnOnly: boolean;
   readonly kinds: KindDirectory;
 }
 
 /** Excludes an edge from the analysis, or includes it again if it's a valid call. The edge's settings are preserved. */
-export const setDrawnOnly: Command<SetDrawnOnlyArgs> = (design, { id, drawnOnly, kinds }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const setDrawnOnly = edgeCommand<SetDrawnOnlyArgs>((design, edge, { drawnOnly, kinds }) => {
   const message = drawnOnly ? null : invalidCallReason(design, edge, kinds);
   if (message !== null && edge.drawnOnly === true) {
-    const path = [...recordPath(design, "edges", id), "drawnOnly"];
+    const path = [...recordPath(design, "edges", edge.id), "drawnOnly"];
     return reject({ code: "not-allowed", path, message, expected: "a connection that is excluded from the analysis" });
   }
   // An explicit `false` prevents inference from overriding the user's choice.
   const isStored = drawnOnly || edge.guessed !== undefined;
   const changed = isStored ? { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly } : omit(edge, "drawnOnly");
   return succeed(withoutBrokenCalls(withRecord(design, "edges", changed)));
-};
+});
 
 /**
  * Returns the reason that an edge can't be a call, or null if it can. If inference is enabled for the edge, it may form

@@ -1,4 +1,4 @@
-import { nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Command, DesignEdge, DesignNode, JsonValue, SettingRange, Settings, Table } from "../document.ts";
@@ -12,16 +12,14 @@ import { withCurrentCalibration } from "../measurements.ts";
 import { adjustEdgeRanges, adjustNodeRanges } from "../ranges.ts";
 import { settleTimingEdit } from "../service-percentiles.ts";
 import { type Traits, type TraitTable, traitsSchema } from "../traits.ts";
-import { applyIfValid, checkRecord, omit, put, recordPath, rejectUnknownId, withField } from "./command-result.ts";
-import { updateRecord, withRecord } from "./edit-record.ts";
+import { applyIfValid, checkRecord, put, recordPath, rejectUnknownId, withField } from "./command-result.ts";
+import { edgeCommand, nodeCommand, updateRecord, withRecord } from "./edit-record.ts";
 
 export interface SetSettingArgs extends SetEdgeSettingArgs {
   readonly kinds: KindDirectory;
 }
 
-export const setSetting: Command<SetSettingArgs> = (design, { id, key, value, kinds }) => {
-  const node = design.nodes.get(id);
-  if (node === undefined) return rejectUnknownId("nodes", id);
+export const setSetting = nodeCommand<SetSettingArgs>((design, node, { id, key, value, kinds }) => {
   const { settings = {} } = node;
   if (sameJson(ownField(settings, key), value)) {
     return succeed(isGuessed(node, key) ? withRecord(design, "nodes", confirmGuesses(node, [key])) : design);
@@ -30,7 +28,7 @@ export const setSetting: Command<SetSettingArgs> = (design, { id, key, value, ki
     kinds.numberOf(node.kind, values, name),
   );
   return setSettings(design, { id, settings: settled, kinds });
-};
+});
 
 /** Replaces all of a node's settings, for example to apply a preset. Omitted settings revert to their defaults. */
 export const setSettings: Command<{
@@ -57,9 +55,7 @@ interface SetEdgeSettingArgs {
   readonly value: JsonValue | undefined;
 }
 
-export const setEdgeSetting: Command<SetEdgeSettingArgs> = (design, { id, key, value }) => {
-  const edge = design.edges.get(id);
-  if (edge === undefined) return rejectUnknownId("edges", id);
+export const setEdgeSetting = edgeCommand<SetEdgeSettingArgs>((design, edge, { id, key, value }) => {
   const { settings = {} } = edge;
   if (sameJson(ownField(settings, key), value) && !isGuessed(edge, key)) return succeed(design);
   const updated = withField(edge, "settings", nonEmpty(withField(settings, key, value)));
@@ -70,7 +66,7 @@ export const setEdgeSetting: Command<SetEdgeSettingArgs> = (design, { id, key, v
     () => adjustEdgeRanges(confirmGuesses(updated, [key])),
     (record, errors) => checkEdgeSettings(record, design.nodes, design.journeys, errors),
   );
-};
+});
 
 interface SetTraitsArgs {
   readonly of: TraitTable;
@@ -83,11 +79,10 @@ export const setTraits: Command<SetTraitsArgs> = (design, { of, id, traits }) =>
   const table: Table<{ readonly id: string; readonly traits?: Traits }> = design[of];
   const record = table.get(id);
   if (record === undefined) return rejectUnknownId(of, id);
-  const entries = Object.entries({ ...record.traits, ...traits }).filter(([, value]) => value !== undefined);
   const errors = new ValidationErrorList();
   const path = [...recordPath(design, of, id), "traits"];
-  const checked = checkRecord(traitsSchema(of), Object.fromEntries(entries), path, errors);
-  const changed = entries.length === 0 || checked === null ? omit(record, "traits") : { ...record, traits: checked };
+  const checked = checkRecord(traitsSchema(of), definedFields({ ...record.traits, ...traits }), path, errors);
+  const changed = withField(record, "traits", nonEmpty(checked ?? {}));
   return applyIfValid(errors, () => ({ ...design, [of]: put(table, changed) }));
 };
 

@@ -1,5 +1,5 @@
 import { succeed } from "#src/core/util/result.ts";
-import type { Command, Table } from "../document.ts";
+import type { Annotation, Command, DesignNode, Table } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { canvasItem } from "../queries.ts";
 import { type StyledItem, styleField, styleKeysOf, styleValueOf } from "../style/item-style.ts";
@@ -64,10 +64,14 @@ export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLo
   design,
   { ids, isLocked },
 ) => {
-  const selected = new Set(ids);
-  const nodes = setOnSelected(design.nodes, selected, "locked", isLocked || undefined);
-  const annotations = setOnSelected(design.annotations, selected, "locked", isLocked || undefined);
-  return succeed({ ...design, nodes, annotations });
+  const locked = isLocked || undefined;
+  const lock = <Item extends DesignNode | Annotation>(item: Item): Item =>
+    ids.includes(item.id) && item.locked !== locked ? withField(item, "locked", locked) : item;
+  return succeed({
+    ...design,
+    nodes: mapRecords(design.nodes, lock),
+    annotations: mapRecords(design.annotations, lock),
+  });
 };
 
 export type Layer = "front" | "back" | "forward" | "backward";
@@ -98,15 +102,4 @@ function reorderTable<Item>(table: Table<Item>, selected: ReadonlySet<string>, t
     ordered[index] = before;
   }
   return new Map(to === "forward" ? ordered.toReversed() : ordered);
-}
-
-function setOnSelected<Item extends object, Key extends keyof Item>(
-  table: Table<Item>,
-  selected: ReadonlySet<string>,
-  key: Key,
-  value: Item[Key] | undefined,
-): Table<Item> {
-  return mapRecords(table, (item, id) =>
-    selected.has(id) && item[key] !== value ? withField(item, key, value) : item,
-  );
 }

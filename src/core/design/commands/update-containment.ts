@@ -1,6 +1,6 @@
 import { descending, idsOf, minBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { succeed } from "#src/core/util/result.ts";
+import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode } from "../document.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import { areaOf, type Box, centerOf, containsBox, containsPoint } from "../geometry/box.ts";
@@ -112,9 +112,7 @@ function findContainerAt(
 export function growAncestors(design: Design, ids: readonly string[], kinds: KindDirectory): Design {
   const ancestors = unique(ids.flatMap((id) => ancestorsOf(design, id)));
   const innerFirst = ancestors.sort(descending((item) => ancestorsOf(design, item).length));
-  let next = design;
-  for (const id of innerFirst) next = growToFitChildren(next, id, kinds);
-  return next;
+  return innerFirst.reduce((next, id) => growToFitChildren(next, id, kinds), design);
 }
 
 function growToFitChildren(design: Design, id: string, kinds: KindDirectory): Design {
@@ -139,6 +137,5 @@ export function withContainerPadding({ x, y, width, height }: Box): Box {
 /** Sets a container's absolute bounds and preserves the absolute positions of its contents. */
 function setContainerBounds(design: Design, id: string, { x, y, width, height }: Box): Design {
   const position = positionIn(design, design.nodes.get(id)?.parent, { x, y });
-  const outcome = resizeContainer(design, { id, size: { width, height }, position });
-  return outcome.ok ? outcome.value : design;
+  return valueOrNull(resizeContainer(design, { id, size: { width, height }, position })) ?? design;
 }

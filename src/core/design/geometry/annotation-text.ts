@@ -1,7 +1,7 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { Annotation } from "../document.ts";
-import type { Size } from "./box.ts";
+import { type Box, type Size, zeroPoint } from "./box.ts";
 import { layoutText, type TextFont, type TextLayout, textFonts, wordCount } from "./layout-text.ts";
 import { truncateToWidth } from "./wrap-text.ts";
 
@@ -113,4 +113,9 @@ export function fitAnnotationText(
     return { ...line, runs, y: line.y - top + top / scale };
   });
   return { ...enlarged, lines, isTruncated };
+}
+
+/** Returns an annotation's box relative to its container, or to the node that it's pinned to. */
+export function relativeBoxOf(annotation: Annotation): Box {
+  return { ...zeroPoint, ...annotation.position, ...annotationSize(annotation) };
 }

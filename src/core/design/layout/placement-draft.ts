@@ -37,9 +37,10 @@ export class PlacementDraft {
     boxes.clear();
     for (const node of nodes) if (node.position) boxes.set(node.id, { ...node.position, ...this.sizeOf(node) });
     for (const [id, box] of notes) boxes.set(id, box);
-    const grown = nodes
-      .filter(({ id }) => boxes.has(id) && sizes.has(id))
-      .map((node) => ({ id: node.id, size: shownSize(node, this.isContainer) }));
+    const grown = nodes.flatMap((node) => {
+      const { id, position } = node;
+      return position && sizes.has(id) ? { id, before: { ...position, ...shownSize(node, this.isContainer) } } : [];
+    });
     for (const [id, box] of resolveOverlaps(boxes, grown)) this.move(id, box);
   }
 

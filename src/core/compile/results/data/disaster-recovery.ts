@@ -106,7 +106,7 @@ function estimateRecovery(
   const losses =
     strategy === "backup-and-restore"
       ? regionStores.map(({ allLost }) => allLost?.lossMs ?? null)
-      : (remoteReplicas ?? []).map((followers) => minLagMs(followers));
+      : (remoteReplicas ?? []).map(minLagMs);
   const known = losses.filter((loss) => loss !== null);
   if (strategy !== "backup-and-restore" && remoteReplicas !== null && known.length < losses.length) {
     // Data loss is unbounded if a replica's lag grows without limit.

@@ -112,7 +112,7 @@ function storedDataOf(
   const recordsPerDay =
     ownData.replicas * newRecordsPerDay(resolved, rates, solution.load, primary, data.newRecordRatio);
   const storedBytes = ownData.replicas * (ownData.storedBytes ?? data.storedBytes ?? 0);
-  const retentionDays = ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays ?? null;
+  const retentionDays = (ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays) || null;
   const instances = node.serving?.instances ?? 1;
   const growthPerYear = requirements.growthPerYear ?? 0;
   const bytesPerDay = recordBytes === null ? null : recordsPerDay * recordBytes;
@@ -129,14 +129,11 @@ function storedDataOf(
       recordBytes,
       bytesPerDay,
       storedBytes,
-      retentionDays: retentionDays === 0 ? null : retentionDays,
+      retentionDays,
       diskBytes,
       missing,
     },
-    growth:
-      bytesPerDay === null
-        ? null
-        : { storedBytes, bytesPerDay, growthPerYear, retentionDays: retentionDays === 0 ? null : retentionDays },
+    growth: bytesPerDay === null ? null : { storedBytes, bytesPerDay, growthPerYear, retentionDays },
     memoryBytes:
       ownData.memoryBytes === null || !hasWorkingSetInputs(requirements, node.node.settings)
         ? null

@@ -5,7 +5,6 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { mixture } from "#src/core/engine/latency/mixture.ts";
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
@@ -17,13 +16,12 @@ import { replicationLagDistribution, staleProbability } from "#src/core/engine/r
 import type { Percentiles } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { percentilesOf } from "../journey-latencies.ts";
 import { stationResultOf } from "../solved-design.ts";
 
 /** Times after a write at which staleness is reported. */
 export const stalenessOffsetsMs = [0, 1, 10, 100, 1000] as const;
 
-const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
-const unboundedLag: Percentiles = { mean: null, p50: null, p90: null, p95: null, p99: null, p999: null };
 const zeroLag: Percentiles = { mean: 0, p50: 0, p90: 0, p95: 0, p99: 0, p999: 0 };
 
 /** A replica's report and lag distribution, which downstream replicas add to their own lag. */
@@ -127,7 +125,7 @@ function computeReplicaLag(edge: ResolvedEdge, writes: ReplicatedWrites, upstrea
       edge: edge.edge.id,
       mode: synchronous ? "synchronous" : "asynchronous",
       appliesPerSecond: writes.ratePerSecond,
-      lagMs: synchronous ? zeroLag : distribution === null ? unboundedLag : percentilesOf(distribution),
+      lagMs: synchronous ? zeroLag : percentilesOf(distribution),
       staleAfter: stalenessOffsetsMs.map((afterMs) => ({
         afterMs,
         probability: synchronous ? 0 : staleProbability(distribution, afterMs),
@@ -136,11 +134,6 @@ function computeReplicaLag(edge: ResolvedEdge, writes: ReplicatedWrites, upstrea
       exactness: synchronous ? syncExactness : asyncExactness,
     },
   };
-}
-
-function percentilesOf(distribution: LatencyDistribution): Percentiles {
-  const [p50 = null, p90 = null, p95 = null, p99 = null, p999 = null] = quantiles(distribution, levels);
-  return { mean: distribution.meanMs, p50, p90, p95, p99, p999 };
 }
 
 const asyncExactness: Accuracy = approximation(

@@ -65,7 +65,7 @@ function reportShardSet(context: ShardContext, rates: OperationRates, shardSet: 
         ? (target.serving?.instances ?? 1)
         : 1;
   };
-  const shards = sumBy(targets, (target) => shardsIn(target));
+  const shards = sumBy(targets, shardsIn);
   if (shards < 2) return [];
   const perShard = targets.flatMap((target) => shardReports(context, target, shardsIn(target)));
   // A shard's load is that of its busiest instance, which can be a replica.
