@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
+import { connectionName } from "#src/core/design/names.ts";
 import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
@@ -28,8 +28,7 @@ export function compareVersions(earlier: Design, later: Design, options: Circums
     })),
     warnings: [...later.edges.values()]
       .filter((edge) => !earlier.edges.has(edge.id) && isUnusedEdge(later, edge, itemById(after.report.edges, edge.id)))
-      .map(({ source, target }) => nodeNames(later, [source, target]).join(" → "))
-      .map((name) => `No journey uses ${name} yet. Add the call to a journey's block.`),
+      .map((edge) => `No journey uses ${connectionName(later, edge)} yet. Add the call to a journey's block.`),
     markdown: writeMarkdown({ ...document, blocks }),
   };
 }

@@ -1,10 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
-import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { formatPercent } from "#src/core/util/format.ts";
 import { text } from "#src/io/report/document.ts";
 import { capacityBlocks } from "#src/io/report/tables/capacity-tables.ts";
 import { writeText } from "#src/io/report/write-text.ts";
+import { formatSubject } from "./prepare.ts";
 
 /** True if the planned design meets its SLOs, the budget, and the headroom. */
 export function isPlanMet({ stuck, after }: InstancePlan): boolean {
@@ -13,9 +14,7 @@ export function isPlanMet({ stuck, after }: InstancePlan): boolean {
 
 export function formatPlanSummary(design: Design, plan: InstancePlan): string {
   return writeText([
-    ...text(
-      `${design.name} at ${formatMultiple(plan.load)} peak load with ${formatPercent(plan.headroom)} headroom per component`,
-    ),
+    ...text(`${formatSubject(design, plan.load)} with ${formatPercent(plan.headroom)} headroom per component`),
     ...text(`${describePlan(plan)}.`),
     ...capacityBlocks(design, plan),
   ]).join("\n");

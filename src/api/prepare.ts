@@ -4,6 +4,7 @@ import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyz
 import { resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyScenario, findScenario } from "#src/core/compile/scenario.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 
 /** Prepares a design for analysis, and applies the scenario if `scenarioId` is given. */
@@ -21,4 +22,10 @@ export function prepareWithScenario(design: Design, scenarioId?: string): Result
 export function measurementsField(design: Design): { readonly measurements?: readonly MeasurementComparison[] } {
   const measurements = compareAllMeasurements(design, catalog);
   return measurements.length === 0 ? {} : { measurements };
+}
+
+/** Names what a summary describes: "Shop at 2× peak load, scenario: Sale". */
+export function formatSubject({ name, scenarios }: Design, load: number, scenario?: string | null): string {
+  const applied = scenario == null ? "" : `, scenario: ${scenarios.get(scenario)?.name ?? scenario}`;
+  return `${name} at ${formatMultiple(load)} peak load${applied}`;
 }

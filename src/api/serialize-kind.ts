@@ -3,13 +3,14 @@ import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 
 export function serializeKind(kind: ComponentKind) {
+  const { id, title, category, role, summary, keywords } = kind;
   return {
-    id: kind.id,
-    title: kind.title,
-    category: kind.category,
-    role: kind.role,
-    summary: kind.summary,
-    keywords: kind.keywords,
+    id,
+    title,
+    category,
+    role,
+    summary,
+    keywords,
     container: kind.isContainer,
     settings: kind.form.map(serializeSetting),
     presets: kind.presets,

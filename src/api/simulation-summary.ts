@@ -9,10 +9,11 @@ import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-desi
 import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { keyBy, unique } from "#src/core/util/collections.ts";
-import { formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { type Blocks, paragraphs, type RichCell, table, titledList } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
+import { formatSubject } from "./prepare.ts";
 
 const latencyStats = ["mean", "p50", "p90", "p95", "p99", "p999"] as const;
 const rates = ["offeredPerSecond", "completedPerSecond", "errorRate"] as const;
@@ -42,7 +43,7 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
   const missing = measurementsOf(design, report).flatMap(({ measured }) => measured.reason?.replace(/, .*/, ".") ?? []);
   return writeText([
     ...paragraphs(
-      `${design.name} at ${formatMultiple(load)} peak load${scenario === null ? "" : `, scenario: ${design.scenarios.get(scenario)?.name ?? scenario}`}`,
+      formatSubject(design, load, scenario),
       summarizeCompletion(design, report),
       `Simulated ${replications} × ${formatNumber(seconds)} s with seed ${seed}: ${formatNumber(events)} events at ${formatRateOf(eventsPerSecond, "events")} of wall-clock time.`,
       `Warm-up: ${warmUp.inWords}`,

@@ -5,30 +5,24 @@ import { describePartialCoverage } from "#src/core/metrics/text/format-verdict.t
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { exitCodes, InvalidInputError } from "./cli-errors.ts";
+import { exitCodeFor, exitCodes, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { streamJsonLines } from "./json-lines.ts";
 import { withDesign } from "./read-design.ts";
 import { reportCliError } from "./report-error.ts";
-import { printToStderr } from "./standard-streams.ts";
+import { type OutputFlags, type Print, print, printToStderr } from "./standard-streams.ts";
 
-export interface AnalyzeOptions extends ImportFlags {
+export interface AnalyzeOptions extends ImportFlags, OutputFlags {
   readonly load: number;
   readonly scale?: boolean;
   readonly scenario?: string;
-  readonly check?: boolean;
   readonly strict?: boolean;
   readonly all?: boolean;
-  readonly json?: boolean;
 }
 
 /** Analyzes every file, even if one fails, and returns the highest exit code. */
-export async function analyzeAll(
-  files: readonly string[],
-  options: AnalyzeOptions,
-  print: (text: string) => void,
-): Promise<number> {
-  if (options.json === true && files.length > 1)
+export async function analyzeAll(files: readonly string[], options: AnalyzeOptions): Promise<number> {
+  if (options.json && files.length > 1)
     throw new InvalidInputError([`--json accepts one file, but got ${files.length}`]);
   let exitCode: number = exitCodes.done;
   for (const [index, file] of files.entries()) {
@@ -43,7 +37,7 @@ export async function analyzeAll(
 }
 
 /** Prints the analysis of a file. Returns exit code 1 if `check` or `strict` is set and the design fails the check. */
-export async function analyze(file: string, options: AnalyzeOptions, print: (text: string) => void): Promise<number> {
+export async function analyze(file: string, options: AnalyzeOptions, print: Print): Promise<number> {
   return withDesign(file, options, (design) => printAnalysis(file, design, options, print));
 }
 
@@ -55,16 +49,11 @@ async function reportToShow(state: SolvedState): Promise<AnalysisReport> {
   return refinedReport(state, refineMetrics(state, { gaps }));
 }
 
-async function printAnalysis(
-  file: string,
-  design: Design,
-  options: AnalyzeOptions,
-  print: (text: string) => void,
-): Promise<number> {
+async function printAnalysis(file: string, design: Design, options: AnalyzeOptions, print: Print): Promise<number> {
   // Only the JSON report needs request paths and the full set of metrics.
-  const state = solvedStateOf(design, options, options.json === true ? {} : { pathsOf: [], isBrief: true });
+  const state = solvedStateOf(design, options, options.json ? {} : { pathsOf: [], isBrief: true });
   const report = await reportToShow(state);
-  if (options.json === true) {
+  if (options.json) {
     const { analysisJson } = await import("#src/api/analysis-json.ts");
     for (const lines of streamJsonLines(analysisJson(state, report, design))) print(lines);
   } else {
@@ -78,5 +67,5 @@ async function printAnalysis(
   if (coverage && strict) printToStderr(`${file}: error: ${coverage} Add the missing traffic or connections.`);
   else if (coverage && check) printToStderr(`${file}: warning: ${coverage} Use --strict to fail the check.`);
   const fails = !report.verdict.passed || (strict && coverage !== null);
-  return (check || strict) && fails ? exitCodes.targetMissed : exitCodes.done;
+  return exitCodeFor((check || strict) && fails);
 }

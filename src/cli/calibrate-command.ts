@@ -7,16 +7,14 @@ import { isMatch } from "#src/core/calibration/format-comparison.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
-import { exitCodes, InvalidInputError } from "./cli-errors.ts";
+import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import { readBytes, withDesign } from "./read-design.ts";
-import { printToStderr, STDIO_PATH } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, type Print, printToStderr, STDIO_PATH } from "./standard-streams.ts";
 import { assertNoneExist, writeOutput } from "./write-output.ts";
 
-interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results" | "measurements"> {
+interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results" | "measurements">, OutputFlags {
   readonly out?: string;
   readonly force?: boolean;
-  readonly check?: boolean;
-  readonly json?: boolean;
 }
 
 function readResults(files: readonly string[]): readonly NamedRun[] {
@@ -27,12 +25,10 @@ function readResults(files: readonly string[]): readonly NamedRun[] {
   }
 }
 
-export function printReadings(files: readonly string[], isJson: boolean, print: (text: string) => void): void {
+export function printReadings(files: readonly string[], isJson: boolean, print: Print): void {
   const readings = readResults(files);
   print(
-    isJson
-      ? JSON.stringify({ format: "plimsoll-readings", version: 1, readings }, null, 2)
-      : formatReadings(readings).join("\n"),
+    isJson ? formatJson({ format: "plimsoll-readings", version: 1, readings }) : formatReadings(readings).join("\n"),
   );
 }
 
@@ -41,7 +37,7 @@ export async function calibrateFile(
   file: string,
   results: readonly string[],
   { out, force = false, json = false, check = false, ...options }: CalibrateCommandOptions,
-  print: (text: string) => void,
+  print: Print,
 ): Promise<number> {
   if (out === STDIO_PATH && json) throw new InvalidInputError(["--json and --out - can't both use standard output"]);
   if (out !== undefined && out !== STDIO_PATH) assertNoneExist([out], force);
@@ -56,7 +52,7 @@ export async function calibrateFile(
     const summary = [...formatCalibration(original, report), ...hint].join("\n");
     if (out !== undefined) writeOutput(out, printDesignFile(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
-    else print(json ? JSON.stringify(report, null, 2) : summary);
-    return check && !isFitted ? exitCodes.targetMissed : exitCodes.done;
+    else print(json ? formatJson(report) : summary);
+    return exitCodeFor(check && !isFitted);
   });
 }

@@ -4,14 +4,18 @@ export const exitCodes = { done: 0, targetMissed: 1, unusableInput: 2, fault: 70
 
 /** Reports invalid input. The CLI prints one line per error to standard error and exits with code 2. */
 export class InvalidInputError extends Error {
-  readonly lines: readonly string[];
-
   constructor(lines: readonly string[]) {
     super(lines.join("\n"));
     this.name = "InvalidInputError";
-    this.lines = lines;
   }
 }
+
+export function invalidFile(file: string, problems: readonly Problem[]): InvalidInputError {
+  return new InvalidInputError(problems.map((problem) => formatErrorLine(file, problem)));
+}
+
+export const exitCodeFor = (failsCheck: boolean | undefined): number =>
+  failsCheck ? exitCodes.targetMissed : exitCodes.done;
 
 /** Formats an error as `file:line:column: JSON path: message; expected value`. */
 export function formatErrorLine(file: string, problem: Problem): string {

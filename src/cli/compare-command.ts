@@ -6,7 +6,7 @@ import { nodeNames } from "#src/core/design/names.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
 import { isFolder } from "#src/mcp/find-input-files.ts";
-import { exitCodes } from "./cli-errors.ts";
+import { exitCodeFor } from "./cli-errors.ts";
 import { compareEnvironments } from "./compare-environments.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { openInput, withDesign } from "./read-design.ts";
@@ -40,5 +40,5 @@ export async function compare(oldFile: string, newFile: string, options: Compare
   if (idled && strict) printToStderr(`${newFile}: error: No traffic reaches ${idled}. Reconnect or remove each.`);
   else if (idled && check) printToStderr(`${newFile}: warning: No traffic reaches ${idled}. --strict fails on this.`);
   const fails = isRegression(before, after) || scope?.hasRegression || (strict && idled !== "");
-  return (check || strict) && fails ? exitCodes.targetMissed : exitCodes.done;
+  return exitCodeFor((check || strict) && fails);
 }

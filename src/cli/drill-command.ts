@@ -1,9 +1,10 @@
 import { catalog } from "#library/catalog.ts";
+import { formatSubject } from "#src/api/prepare.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { formatCount, formatMultiple } from "#src/core/util/format.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import {
   type ChecklistItem,
   checklistOf,
@@ -21,10 +22,10 @@ import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { prepareDesign, readDesign } from "./read-design.ts";
+import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
 
-interface DrillCommandOptions extends ImportFlags {
+interface DrillCommandOptions extends ImportFlags, OutputFlags {
   readonly load: number;
-  readonly json?: boolean;
 }
 
 interface PrintedDrill extends Drill {
@@ -41,10 +42,9 @@ export async function printDrills(
   file: string,
   onlyId: string | undefined,
   { load, json, ...flags }: DrillCommandOptions,
-  print: (text: string) => void,
 ): Promise<void> {
   const design = await readDesign(file, flags);
-  const analysis = prepareDesign(file, design, undefined);
+  const analysis = prepareDesign(file, design);
   if (onlyId !== undefined && !design.nodes.has(onlyId) && !spreadZones(analysis.compiled.resolved).includes(onlyId)) {
     throw new InvalidInputError([
       `${file}: $.nodes: component "${onlyId}" not found; expected the ID of a component, zone, or region`,
@@ -67,17 +67,15 @@ export async function printDrills(
     const items = checklistOf(context, outageAnalysis, node);
     return items === null ? [] : [{ node, open: countOpenQuestions(items), items }];
   });
-  if (json === true) {
+  if (json) {
     const jsonDrills = drills.map(({ consequence: _, ...drill }) => drill);
     const { solved } = outageAnalysis;
-    print(
-      JSON.stringify({ format: "plimsoll-drill", version: 1, load, solved, drills: jsonDrills, checklists }, null, 2),
-    );
+    print(formatJson({ format: "plimsoll-drill", version: 1, load, solved, drills: jsonDrills, checklists }));
     return;
   }
   print(
     [
-      `${design.name} at ${formatMultiple(load)} peak load`,
+      formatSubject(design, load),
       ...drills.map((drill) => formatDrill(design, drill)),
       ...checklists.map(({ node, open, items }) => formatChecklist(nodeName(design, node), open, items)),
     ].join("\n\n"),

@@ -125,7 +125,5 @@ export function addExportCommands(root: Command): void {
     )
     .option("--rooms", "also run the collaboration relay (set PLIMSOLL_REDIS to share rooms between servers)")
     .option("--origin <url>", "public URL of the editor, if you use --rooms behind a proxy")
-    .action(async (file: string | undefined, options) =>
-      (await import("./open-command.ts")).open(file, options, print),
-    );
+    .action(async (file: string | undefined, options) => (await import("./open-command.ts")).open(file, options));
 }

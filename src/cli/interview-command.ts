@@ -14,33 +14,27 @@ import { loadSpec } from "#src/features/interview/model/questions/question-desig
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
 import { withFeatureJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
-import { exitCodes, InvalidInputError } from "./cli-errors.ts";
+import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import { listQuestions } from "./list-questions.ts";
 import { prepareDesign, readBytes, readDesign } from "./read-design.ts";
 import { resolveQuestion } from "./resolve-question.ts";
-import { printToStderr } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, type Print, print, printToStderr } from "./standard-streams.ts";
 import { formatVerdictLine } from "./verdict-line.ts";
 import { writeOutput } from "./write-output.ts";
 
-export interface EvaluateOptions {
+export interface EvaluateOptions extends OutputFlags {
   readonly question?: string;
   readonly level?: Level;
-  readonly check?: boolean;
-  readonly json?: boolean;
 }
-
-type Print = (text: string) => void;
 
 /** Lists the interview questions, or prints one question with its prompt and clarifying details. */
 export async function printQuestions(
   id: string | undefined,
-  asJson: boolean,
-  print: Print,
-  search = "",
+  { json = false, search = "" }: OutputFlags & { readonly search?: string },
 ): Promise<void> {
-  if (id === undefined) return print(listQuestions(search, asJson));
+  if (id === undefined) return print(listQuestions(search, json));
   const question = await resolveQuestion(id);
-  if (asJson) return print(JSON.stringify(question, null, 2));
+  if (json) return print(formatJson(question));
   const { title, asks, facts, numbers } = question;
   print(
     [
@@ -64,7 +58,7 @@ export async function evaluateFile(file: string, options: EvaluateOptions, print
     options.question === undefined || isRecordingFile(file)
       ? await (await import("./recording-command.ts")).evaluateRecording(file, options, print)
       : await evaluateDesign(file, await resolveQuestion(options.question), options, print);
-  return options.check === true && isMissed ? exitCodes.targetMissed : exitCodes.done;
+  return exitCodeFor(options.check && isMissed);
 }
 
 /**
@@ -87,10 +81,10 @@ async function evaluateDesign(
   const design = adoptJourneys(typed, spec);
   const analyzed = analyzeRequest({ design, question, spec });
   // This throws with the errors that prevent the analysis, if there are any.
-  if (analyzed === null) prepareDesign(file, design, undefined);
+  if (analyzed === null) prepareDesign(file, design);
   const reading = readingOf(analyzed);
   const results = evaluateConditions(analyzed, question, spec, options.level);
-  if (options.json === true) {
+  if (options.json) {
     const rows = results.map(({ id, dimension, from, says, test, result }) => {
       const tests = flattenTest(test);
       const roles = reading.roles.filter((role) =>
@@ -101,7 +95,7 @@ async function evaluateDesign(
       );
       return { id, dimension, from, says, ...result, roles, paths };
     });
-    print(JSON.stringify(rows, null, 2));
+    print(formatJson(rows));
   } else {
     const routes = [...design.journeys.values()].map(({ route }) => route);
     const unused = [...typed.journeys.values()]
@@ -124,7 +118,7 @@ async function evaluateDesign(
 export async function createQuestion(file: string, out: string, force: boolean): Promise<void> {
   const design = await readDesign(file);
   // This throws with the errors that prevent the analysis, if there are any.
-  prepareDesign(file, design, undefined);
+  prepareDesign(file, design);
   const result = designToQuestion({ design: withLayout(design), goals: [] });
   if (!result.ok) throw new InvalidInputError([`${file}: $: ${result.problem}`]);
   writeOutput(out, result.value.text, force);

@@ -2,16 +2,13 @@ import { searchQuestions } from "#src/features/interview/model/questions/search-
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 import { InvalidInputError } from "./cli-errors.ts";
+import { formatJson } from "./standard-streams.ts";
 
 /** Formats the built-in questions that match a search, best match first. An empty search lists all of them. */
 export function listQuestions(search: string, asJson: boolean): string {
   const matches = searchQuestions(search);
   if (asJson)
-    return JSON.stringify(
-      matches.map(({ entry, relatedTo }) => ({ ...entry, ...(relatedTo !== null && { relatedTo }) })),
-      null,
-      2,
-    );
+    return formatJson(matches.map(({ entry, relatedTo }) => ({ ...entry, ...(relatedTo !== null && { relatedTo }) })));
   if (matches.length === 0) return `No question matches "${search}". Try fewer words, or omit --search to list all.`;
   const rows = matches.map(({ entry, relatedTo }) => ({
     Question: entry.id,

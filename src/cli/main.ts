@@ -1,10 +1,11 @@
+import { errorCodeOf } from "#src/core/util/result.ts";
 import { createProgram } from "./program.ts";
 import { reportCliError } from "./report-error.ts";
 
 // A reader such as `head` can close the pipe early, so EPIPE isn't an error.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on("error", (error: Error) =>
-    process.exit("code" in error && error.code === "EPIPE" ? undefined : reportCliError(error)),
+    process.exit(errorCodeOf(error) === "EPIPE" ? undefined : reportCliError(error)),
   );
 }
 process.on("uncaughtException", (error) => process.exit(reportCliError(error)));

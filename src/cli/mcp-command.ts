@@ -1,5 +1,5 @@
-import { statSync } from "node:fs";
 import { resolve } from "node:path";
+import { isFolder } from "#src/mcp/find-input-files.ts";
 import { serveMcp } from "#src/mcp/server.ts";
 import { defaultPort } from "#src/server/startup.mjs";
 import { InvalidInputError } from "./cli-errors.ts";
@@ -9,7 +9,7 @@ import { renderImage } from "./render-command.ts";
 import { writeOutput } from "./write-output.ts";
 
 export function runMcpCommand(folder = "."): void {
-  if (!isFolder(folder))
+  if (!isFolder(resolve(folder)))
     throw new InvalidInputError([`${folder}: $: can't open the folder; expected an existing folder`]);
   serveMcp({
     folder: resolve(folder),
@@ -20,12 +20,4 @@ export function runMcpCommand(folder = "."): void {
     rasterize: (svg) =>
       writePng(svg, 1).catch((error: unknown) => (error instanceof InvalidInputError ? null : Promise.reject(error))),
   });
-}
-
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }

@@ -8,19 +8,20 @@ import { formatActualValue } from "#src/io/report/sections/estimates.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 import { readDesign } from "./read-design.ts";
+import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
 
 /**
  * Prints capacity estimates from the requirements, next to the design's values. Omits the design's metrics if it can't
  * be analyzed.
  */
-export async function printEstimates(file: string, asJson: boolean, print: (text: string) => void): Promise<void> {
+export async function printEstimates(file: string, { json }: OutputFlags): Promise<void> {
   const design = await readDesign(file);
   const analysis = prepareWithScenario(design);
   const report = analysis.ok ? reportAt(analysis.value, 1) : null;
   const groups = computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report));
   print(
-    asJson
-      ? JSON.stringify({ format: "plimsoll-numbers", version: 1, groups }, null, 2)
+    json
+      ? formatJson({ format: "plimsoll-numbers", version: 1, groups })
       : `${design.name}\n${groups.map(formatGroup).join("\n")}`,
   );
 }

@@ -6,6 +6,7 @@ import { exitWithParent } from "#src/server/startup.mjs";
 import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { readDesign } from "./read-design.ts";
+import { print } from "./standard-streams.ts";
 import { watchFile } from "./watch-file.ts";
 
 /** Browsers don't open URLs that are much longer than this. */
@@ -19,7 +20,7 @@ interface OpenOptions extends ImportFlags {
 }
 
 /** Serves the editor from the installed package, or from the `dist` build in a source checkout. */
-export async function open(file: string | undefined, options: OpenOptions, log: (line: string) => void): Promise<void> {
+export async function open(file: string | undefined, options: OpenOptions): Promise<void> {
   const checkout = process.env["PLIMSOLL_CHECKOUT"];
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
   const watched = options.watch && (await watchFile(file));
@@ -29,6 +30,6 @@ export async function open(file: string | undefined, options: OpenOptions, log: 
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,
     ]);
   exitWithParent();
-  const errorMessage = await serve(folder, { ...options, fragment, log, ...watched });
+  const errorMessage = await serve(folder, { ...options, fragment, log: print, ...watched });
   if (errorMessage !== null) throw new InvalidInputError([errorMessage]);
 }

@@ -15,7 +15,7 @@ import { addExportCommands } from "./export-commands.ts";
 import { addImportOptions, importedInput } from "./import-options.ts";
 import type { EvaluateOptions } from "./interview-command.ts";
 import { collect, createNumberParser, fontOption, loadOption, once, paperOption } from "./option-values.ts";
-import { escapeControlChars, print } from "./standard-streams.ts";
+import { escapeControlChars, type OutputFlags, print } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
 
 /** Each command imports its code when it runs, so import only constants and option parsers here. */
@@ -39,7 +39,7 @@ export function createProgram(): Command {
     .option("--json", "print the analysis as one JSON object")
     .action(async (files: readonly string[], options) => {
       tuneV8ForShortRun({ isFullReport: options.json === true });
-      process.exitCode = await (await import("./analyze-command.ts")).analyzeAll(files, options, print);
+      process.exitCode = await (await import("./analyze-command.ts")).analyzeAll(files, options);
     });
   root
     .command("simulate")
@@ -70,7 +70,7 @@ export function createProgram(): Command {
     )
     .option("--scenario <id>", "ID of a scenario in the file (effects apply at their scheduled times)")
     .option("--json", "print the results as one JSON object")
-    .action(async (file: string, options) => (await import("./simulate-command.ts")).simulate(file, options, print));
+    .action(async (file: string, options) => (await import("./simulate-command.ts")).simulate(file, options));
   root
     .command("plan")
     .description("find the minimum instance counts that meet the SLOs, or a scaling plan (--steps)")
@@ -131,7 +131,7 @@ export function createProgram(): Command {
     )
     .option("--json", "print the results as one JSON object")
     .action(async (file: string, options) => {
-      process.exitCode = await (await import("./what-if-command.ts")).printWhatIf(file, options, print);
+      process.exitCode = await (await import("./what-if-command.ts")).printWhatIf(file, options);
     });
   root
     .command("drill")
@@ -141,15 +141,15 @@ export function createProgram(): Command {
     .addOption(loadOption())
     .option("--json", "print the results as one JSON object")
     .action(async (file: string, nodeId: string | undefined, options) =>
-      (await import("./drill-command.ts")).printDrills(file, nodeId, options, print),
+      (await import("./drill-command.ts")).printDrills(file, nodeId, options),
     );
   root
     .command("numbers")
     .description("estimate rates, storage, servers, and shards from the requirements, and compare them with the design")
     .argument("<file>", "design file")
     .option("--json", "print each estimate with its formula, inputs, and source as one JSON object")
-    .action(async (file: string, options: { json?: boolean }) =>
-      (await import("./numbers-command.ts")).printEstimates(file, options.json === true, print),
+    .action(async (file: string, options: OutputFlags) =>
+      (await import("./numbers-command.ts")).printEstimates(file, options),
     );
   root
     .command("calibrate")
@@ -178,7 +178,7 @@ export function createProgram(): Command {
     .description("print the rate, latency, and caveats of load test results")
     .argument("<results...>", `results of ${loadTestToolList}`)
     .option("--json", "print the readings as one JSON object")
-    .action(async (results: readonly string[], options: { json?: boolean }) =>
+    .action(async (results: readonly string[], options: OutputFlags) =>
       (await import("./calibrate-command.ts")).printReadings(results, options.json === true, print),
     );
   addExportCommands(root);
@@ -192,8 +192,8 @@ export function createProgram(): Command {
     .argument("[id]", "question ID")
     .option("--search <text>", "list only the questions with this ID, title, or alias, such as whatsapp")
     .option("--json", "print one JSON object")
-    .action(async (id: string | undefined, options: { search?: string; json?: boolean }) =>
-      (await import("./interview-command.ts")).printQuestions(id, options.json === true, print, options.search),
+    .action(async (id: string | undefined, options) =>
+      (await import("./interview-command.ts")).printQuestions(id, options),
     );
   interview
     .command("judge")
@@ -242,16 +242,14 @@ export function createProgram(): Command {
     .command("catalog")
     .description("list the component types with their settings, units, defaults, and sources")
     .option("--json", "print one JSON object")
-    .action(async (options: { json?: boolean }) =>
-      (await import("./catalog-command.ts")).printCatalog(options.json === true, print),
-    );
+    .action(async (options: OutputFlags) => (await import("./catalog-command.ts")).printCatalog(options));
   root
     .command("templates")
     .description("list the templates, or print one as a design file")
     .argument("[name]", "template ID")
     .option("--json", "print one JSON object")
-    .action(async (name: string | undefined, options: { json?: boolean }) =>
-      (await import("./templates-command.ts")).printTemplates(name, options.json === true, print),
+    .action(async (name: string | undefined, options: OutputFlags) =>
+      (await import("./templates-command.ts")).printTemplates(name, options),
     );
   return root;
 }

@@ -12,14 +12,14 @@ import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import type { Result } from "#src/core/util/result.ts";
+import { errorCodeOf, type Result } from "#src/core/util/result.ts";
 import { type OpenedDesign, type OpenFailure, toOpenedDesign } from "#src/io/files/opened-design.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
 import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import { checkFileSize, maxFileBytes } from "#src/io/import/size-limits.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
-import { formatErrorLine, formatWarningLine, InvalidInputError } from "./cli-errors.ts";
+import { formatErrorLine, formatWarningLine, InvalidInputError, invalidFile } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { printToStderr, readStream, STDIO_PATH } from "./standard-streams.ts";
 
@@ -27,7 +27,7 @@ import { printToStderr, readStream, STDIO_PATH } from "./standard-streams.ts";
 export function readBytes(file: string, maxBytes = maxFileBytes): Uint8Array {
   const checkSize = (bytes: number): void => {
     const problem = checkFileSize(bytes, maxBytes);
-    if (problem !== null) throw new InvalidInputError([formatErrorLine(file, problem)]);
+    if (problem !== null) throw invalidFile(file, [problem]);
   };
   let fd = 0;
   try {
@@ -39,7 +39,7 @@ export function readBytes(file: string, maxBytes = maxFileBytes): Uint8Array {
     return bytes;
   } catch (error) {
     if (error instanceof InvalidInputError) throw error;
-    const reason = error instanceof Error && "code" in error ? String(error.code) : String(error);
+    const reason = errorCodeOf(error) || String(error);
     throw new InvalidInputError([`${file}: $: can't read the file (${reason}); expected an existing, readable file`]);
   } finally {
     if (fd !== 0) closeSync(fd);
@@ -128,9 +128,9 @@ function checkRoutes(file: string, design: Design, bytes: Uint8Array): void {
 }
 
 /** Prepares a design for analysis, and applies the scenario if `scenarioId` is given. */
-export function prepareDesign(file: string, design: Design, scenarioId: string | undefined): PreparedAnalysis {
+export function prepareDesign(file: string, design: Design, scenarioId?: string): PreparedAnalysis {
   const prepared = prepareWithScenario(design, scenarioId);
-  if (!prepared.ok) throw new InvalidInputError(prepared.problem.map((problem) => formatErrorLine(file, problem)));
+  if (!prepared.ok) throw invalidFile(file, prepared.problem);
   return prepared.value;
 }
 
@@ -144,8 +144,6 @@ export async function withDesign<Output>(
     const { design, source } = await readWithSource(file, flags);
     return await work(design, source);
   } catch (error) {
-    throw error instanceof DesignError
-      ? new InvalidInputError(error.faults.map((problem) => formatErrorLine(file, problem)))
-      : error;
+    throw error instanceof DesignError ? invalidFile(file, error.faults) : error;
   }
 }

@@ -16,10 +16,10 @@ import { type InterviewSummary, summarizeInterview } from "#src/features/intervi
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { writeText } from "#src/io/report/write-text.ts";
-import { formatErrorLine, InvalidInputError } from "./cli-errors.ts";
+import { InvalidInputError, invalidFile } from "./cli-errors.ts";
 import { readBytes } from "./read-design.ts";
 import { resolveQuestion } from "./resolve-question.ts";
-import { printToStderr } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, type Print, printToStderr } from "./standard-streams.ts";
 import { formatVerdictLine } from "./verdict-line.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { requireExtension } from "./write-output.ts";
@@ -27,8 +27,7 @@ import { requireExtension } from "./write-output.ts";
 function readRecordingFile(file: string, hint = ""): Recording {
   const bytes = readBytes(file);
   const result = detectInterviewFormat(bytes) === "recording" ? openInterviewFile(bytes) : null;
-  if (result?.ok === false)
-    throw new InvalidInputError(result.problem.map((problem) => formatErrorLine(file, problem)));
+  if (result?.ok === false) throw invalidFile(file, result.problem);
   if (result !== null && "recording" in result.value) return result.value.recording;
   throw new InvalidInputError([
     `${file}: $: not an interview recording; expected a .plimsoll-interview.json file${hint}`,
@@ -53,10 +52,9 @@ export async function formatAiReview(file: string, question?: string): Promise<s
   return writeAiReview({ recording, analysis: analyzeRecording(recording) }).trimEnd();
 }
 
-interface RecordingOptions {
+interface RecordingOptions extends OutputFlags {
   readonly question?: string;
   readonly level?: Level;
-  readonly json?: boolean;
 }
 
 /** Uses the field names of the released JSON format. */
@@ -126,11 +124,7 @@ function toReviewJson(summary: InterviewSummary) {
 }
 
 /** Prints the level, next steps, and checks. Returns true if the final design misses a criterion. */
-export async function evaluateRecording(
-  file: string,
-  options: RecordingOptions,
-  print: (text: string) => void,
-): Promise<boolean> {
+export async function evaluateRecording(file: string, options: RecordingOptions, print: Print): Promise<boolean> {
   const saved = await withFullQuestion(readRecordingFile(file, ", or --question for a design"), options.question);
   const recording = { ...saved, level: options.level ?? saved.level };
   const { level, question } = recording;
@@ -156,9 +150,7 @@ export async function evaluateRecording(
     }),
   ]);
   print(
-    options.json === true
-      ? JSON.stringify(jsonOutput, null, 2)
-      : [...writeText(summaryBlocks(summary)), "", headline, ...lines].join("\n"),
+    options.json ? formatJson(jsonOutput) : [...writeText(summaryBlocks(summary)), "", headline, ...lines].join("\n"),
   );
   return (
     !analysis.isAttempted ||

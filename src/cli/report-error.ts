@@ -6,7 +6,7 @@ import { printToStderr } from "./standard-streams.ts";
 /** Prints an error to standard error and returns the matching exit code. */
 export function reportCliError(error: unknown): number {
   if (error instanceof InvalidInputError) {
-    printToStderr(error.lines.join("\n"));
+    printToStderr(error.message);
     return exitCodes.unusableInput;
   }
   // Commander also throws for --help and --version, with exit code 0. Any other code means a usage error.

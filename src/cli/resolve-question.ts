@@ -3,7 +3,7 @@ import type { Question } from "#src/features/interview/model/questions/question.
 import { loadQuestion } from "#src/features/interview/model/questions/question-catalog.ts";
 import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
 import { decodeFileText } from "#src/io/decode-file-text.ts";
-import { formatErrorLine, InvalidInputError } from "./cli-errors.ts";
+import { InvalidInputError, invalidFile } from "./cli-errors.ts";
 import { questionNotFound } from "./list-questions.ts";
 import { readBytes } from "./read-design.ts";
 
@@ -12,7 +12,7 @@ export async function resolveQuestion(name: string): Promise<Question> {
   const text = (await loadQuestion(name)) ?? (existsSync(name) ? readQuestionFile(name) : null);
   if (text === null) throw questionNotFound(name);
   const result = readQuestion(text);
-  if (!result.ok) throw new InvalidInputError(result.problem.map((problem) => formatErrorLine(name, problem)));
+  if (!result.ok) throw invalidFile(name, result.problem);
   return result.value;
 }
 

@@ -5,24 +5,19 @@ import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-r
 import { formatPercent } from "#src/core/util/format.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
+import { type OutputFlags, print } from "./standard-streams.ts";
 
 const PROGRESS_AFTER_MS = 1000;
 /** Progress lines in a log are timed by CPU time, so that a short run prints none even on a busy machine. */
 const FIRST_LOG_CPU_MS = 2000;
 const LOG_EVERY_CPU_MS = 10_000;
 
-export function simulate(
-  file: string,
-  options: SimulateOptions & ImportFlags & { readonly json?: boolean },
-  print: (text: string) => void,
-): Promise<void> {
+export function simulate(file: string, options: SimulateOptions & ImportFlags & OutputFlags): Promise<void> {
   return withDesign(file, options, async (design) => {
     const progress = createProgressReporter(performance.now());
     const result = await simulateDesign(design, options, progress.show).finally(progress.end);
     print(
-      options.json === true
-        ? simulationResultsJson(result.report, result.comparison)
-        : formatSimulationSummary(design, result),
+      options.json ? simulationResultsJson(result.report, result.comparison) : formatSimulationSummary(design, result),
     );
   });
 }

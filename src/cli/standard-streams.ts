@@ -1,5 +1,6 @@
 import { readSync } from "node:fs";
 import { clamp } from "#src/core/util/numbers.ts";
+import { errorCodeOf } from "#src/core/util/result.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 
 /** The file name that means standard input or output. */
@@ -20,7 +21,7 @@ export function readStream(fd: number, maxBytes: number): Uint8Array {
       chunks.push(buffer.slice(0, length));
       total += length;
     } catch (error) {
-      const code = error instanceof Error && "code" in error ? error.code : "";
+      const code = errorCodeOf(error);
       // On Windows, reading at the end of a pipe throws an EOF error.
       if (code === "EOF") break;
       // EAGAIN means that the stream is non-blocking and has no data yet, so wait and retry.
@@ -38,6 +39,15 @@ const controlChars = /(?!\r?\n|\t)[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 export function escapeControlChars(text: string): string {
   return text.replace(controlChars, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
+
+export type Print = typeof print;
+
+export interface OutputFlags {
+  readonly json?: boolean;
+  readonly check?: boolean;
+}
+
+export const formatJson = (value: unknown): string => JSON.stringify(value, null, 2);
 
 export function print(text: string): void {
   // Write in chunks, because each copy of a large report takes 10 MB.

@@ -1,13 +1,10 @@
 import { findById, idsOf } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { InvalidInputError } from "./cli-errors.ts";
+import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
 
 /** Prints the list of templates, or one template's design file. */
-export async function printTemplates(
-  name: string | undefined,
-  asJson: boolean,
-  print: (text: string) => void,
-): Promise<void> {
+export async function printTemplates(name: string | undefined, { json }: OutputFlags): Promise<void> {
   if (name !== undefined) {
     const template = findById(templates, name);
     if (template === undefined) {
@@ -16,9 +13,9 @@ export async function printTemplates(
     print((await template.load()).trimEnd());
     return;
   }
-  if (asJson) {
+  if (json) {
     const list = templates.map(({ id, title, group, summary, tags }) => ({ id, title, group, summary, tags }));
-    print(JSON.stringify({ format: "plimsoll-templates", version: 1, templates: list }, null, 2));
+    print(formatJson({ format: "plimsoll-templates", version: 1, templates: list }));
     return;
   }
   for (const template of templates) print(`${template.id.padEnd(28)} ${template.title}: ${template.summary}`);

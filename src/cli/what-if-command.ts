@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
 import { answerDesign, withOutages } from "#src/api/answer-design.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
+import { formatSubject } from "#src/api/prepare.ts";
 import { whatIfFormat } from "#src/api/results.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { definedFields, excluding } from "#src/core/util/collections.ts";
-import { formatMultiple } from "#src/core/util/format.ts";
 import {
   describeConsequence,
   formatOutageName,
@@ -19,40 +19,35 @@ import { type Blocks, heading, text, titledList } from "#src/io/report/document.
 import { answerBlocks } from "#src/io/report/tables/answer-tables.ts";
 import { outageTable, removalList, sortByImpact } from "#src/io/report/tables/outage-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
-import { exitCodes } from "./cli-errors.ts";
+import { exitCodeFor } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { prepareDesign, withDesign } from "./read-design.ts";
-import { textWidth } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, print, textWidth } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
 
-interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions {
+interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions, OutputFlags {
   readonly load: number;
-  readonly check?: boolean;
-  readonly json?: boolean;
 }
 
-type Print = (text: string) => void;
-
 /** Answers the question in the options, or else prints the impact of each outage. Returns the exit code. */
-export async function printWhatIf(file: string, options: WhatIfCommandOptions, print: Print): Promise<number> {
+export async function printWhatIf(file: string, options: WhatIfCommandOptions): Promise<number> {
   const isBad = await withDesign(file, options, (design) =>
-    hasQuestion(options) ? printAnswer(design, options, print) : printOutages(file, design, options, print),
+    hasQuestion(options) ? printAnswer(design, options) : printOutages(file, design, options),
   );
-  return options.check === true && isBad ? exitCodes.targetMissed : exitCodes.done;
+  return exitCodeFor(options.check && isBad);
 }
 
 /** Returns true if the outcome is bad. */
-function printAnswer(design: Design, options: WhatIfCommandOptions, print: Print): boolean {
+function printAnswer(design: Design, options: WhatIfCommandOptions): boolean {
   const { json, load, scenario } = options;
   tuneV8ForShortRun({ isFullReport: false });
   const answered = withProgress("Steps computed", answerDesign(design, options));
-  const applied = scenario === undefined ? "" : `, scenario: ${design.scenarios.get(scenario)?.name ?? scenario}`;
   const { answer } = answered;
-  const subject = `${design.name} at ${formatMultiple(load)} peak load${applied}`;
+  const subject = formatSubject(design, load, scenario);
   print(
-    json === true
-      ? JSON.stringify(withProgress("Analyzing outages", withOutages(answered, options)), null, 2)
+    json
+      ? formatJson(withProgress("Analyzing outages", withOutages(answered, options)))
       : writeText(
           [...text(subject), heading(2, `What if: ${answer.title}`), ...answerBlocks(answer)],
           textWidth(),
@@ -62,16 +57,14 @@ function printAnswer(design: Design, options: WhatIfCommandOptions, print: Print
 }
 
 /** Returns true if the design can't survive one of the outages. */
-function printOutages(file: string, design: Design, options: WhatIfCommandOptions, print: Print): boolean {
+function printOutages(file: string, design: Design, options: WhatIfCommandOptions): boolean {
   const outages = assessOutages(prepareDesign(file, design, options.scenario), catalog, {
     load: options.load,
     withSpared: true,
     ...definedFields({ first: options.first }),
   });
   const result = withProgress("Analyzing outages", outages);
-  print(
-    options.json === true ? JSON.stringify({ ...whatIfFormat, ...result }, null, 2) : formatSummary(design, result),
-  );
+  print(options.json ? formatJson({ ...whatIfFormat, ...result }) : formatSummary(design, result));
   return likelyOutages(result).some(({ verdict }) => verdict === "lost");
 }
 
@@ -82,7 +75,7 @@ function formatSummary(design: Design, result: WhatIf): string {
     text(ids.length === 0 ? "" : `${title}: ${nodeNames(design, ids).join(", ")}`);
   const harmful = outages.filter(({ verdict, loss }) => verdict !== "fine" || loss.withoutZones?.length);
   return writeText([
-    ...text(`${design.name} at ${formatMultiple(result.load)} peak load`),
+    ...text(formatSubject(design, result.load)),
     ...text(`${formatWhatIfHeadline(result)}.`),
     ...nameLine("Single points of failure", excluding(singlePoints, managedServices)),
     ...nameLine("Managed services and vendors", managedServices),

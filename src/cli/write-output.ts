@@ -19,6 +19,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isatty } from "node:tty";
+import { errorCodeOf } from "#src/core/util/result.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import { STDIO_PATH, toTerminalText, writeStandardOutput } from "./standard-streams.ts";
 
@@ -66,10 +67,6 @@ function writeToDevice(file: string, content: string | Uint8Array): void {
 
 function isLink(file: string): boolean {
   return lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-}
-
-function errorCodeOf(error: unknown): string {
-  return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 
 function describeWriteError(error: unknown): string {

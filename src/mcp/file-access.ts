@@ -17,6 +17,7 @@ import type { Renderers } from "#src/api/export-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
+import { errorCodeOf } from "#src/core/util/result.ts";
 import { maxFileBytes } from "#src/io/import/size-limits.ts";
 
 /** Services that the host program provides to the MCP tools. */
@@ -66,7 +67,7 @@ function accessPath<Output>(target: Omit<FolderPath, "path">, verb: string, oper
     if (error instanceof DesignError) throw error;
     // The host's `write` has the code only in its message.
     const [, codeInMessage = "unknown error"] = /\((E[A-Z]+)\)/.exec(String(error)) ?? [];
-    const code = error instanceof Error && "code" in error ? String(error.code) : codeInMessage;
+    const code = errorCodeOf(error) || codeInMessage;
     const reason = reasonsByErrorCode[code];
     return rejectPath(target, `can't be ${verb}${reason ? `, because ${reason}` : ` (${code})`}`, "another path");
   }

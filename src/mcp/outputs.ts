@@ -1,8 +1,11 @@
 // The JSON Schemas of the tools' structured results. Each has only the main facts, because the summary has the rest.
 
-const field = (type: string | readonly string[], description: string) => ({ type, description });
+export const field = <Type extends string | readonly string[]>(type: Type, description: string) => ({
+  type,
+  description,
+});
 const nullableNumber = (description: string) => field(["number", "null"], description);
-const strings = (description: string) => ({ type: "array", items: { type: "string" }, description });
+export const strings = (description: string) => ({ type: "array", items: { type: "string" }, description });
 const record = (properties: Readonly<Record<string, object>>, optional: Readonly<Record<string, object>> = {}) => ({
   type: "object",
   properties: { ...properties, ...optional },

@@ -6,7 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { nodeNames } from "#src/core/design/names.ts";
+import { connectionName } from "#src/core/design/names.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { checkWritable, type McpEnvironment, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
 import { loadDesignArgument } from "./load-design.ts";
@@ -42,7 +42,7 @@ function listRemoved(before: Design, after: Design): readonly string[] {
     ...Object.entries({ Component: nodes, Journey: journeys, Scenario: scenarios, View: views }).flatMap(
       ([noun, table]) => namedItems(table, noun).map(({ name }) => `${noun} ${name}`),
     ),
-    ...[...edges.values()].map((edge) => `Connection ${nodeNames({ nodes }, [edge.source, edge.target]).join(" → ")}`),
+    ...[...edges.values()].map((edge) => `Connection ${connectionName({ nodes }, edge)}`),
     ...[...journeys.values()].flatMap(({ id, name = id, route }) => (route ? `Route of ${name}` : [])),
     ...[...annotations.keys()].map((id) => `Annotation ${id}`),
     ...[...decisions.keys()].map((id) => `Decision ${id}`),
