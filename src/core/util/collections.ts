@@ -100,9 +100,11 @@ export function appendTo<Key, Item>(groups: Map<Key, Item[]>, key: NoInfer<Key>,
   else group.push(item);
 }
 
-/** A missing total starts at 0. */
-export function addTo<Key>(totals: Map<Key, number>, key: NoInfer<Key>, amount: number): void {
-  totals.set(key, (totals.get(key) ?? 0) + amount);
+/** Returns the new total. A missing total starts at 0. */
+export function addTo<Key>(totals: Map<Key, number>, key: NoInfer<Key>, amount: number): number {
+  const total = (totals.get(key) ?? 0) + amount;
+  totals.set(key, total);
+  return total;
 }
 
 /** Works with a `Map` or a `WeakMap`. Null counts as a stored value, but undefined doesn't. */

@@ -1,5 +1,6 @@
 import type { Problem } from "#src/core/design/document.ts";
 import { readableFormats } from "../formats/formats.ts";
+import { createLineCounter } from "../import/line-counter.ts";
 import { designDescription } from "../text-syntax/parse-pasted-text.ts";
 
 interface NearMiss {
@@ -91,7 +92,7 @@ export function explainUnsupported(name: string, text: string, isFromFolder: boo
   const subject = name === "-" ? "The input" : `"${name}"`;
   const nearMiss = findNearMiss(text);
   if (nearMiss !== undefined) {
-    const line = text.slice(0, text.search(nearMiss.patterns[0])).split("\n").length;
+    const line = createLineCounter(text)(text.search(nearMiss.patterns[0]));
     const { description, expected } = nearMiss;
     return { code: "syntax", path: "$", message: `${subject} is ${description}.`, expected, line };
   }

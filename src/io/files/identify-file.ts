@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import type { ParseWarning, Problem } from "#src/core/design/document.ts";
+import type { ParseWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
@@ -7,6 +7,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
+import { reject } from "../formats/format-reader.ts";
 import { type ReadableFormat, readableFormats } from "../formats/formats.ts";
 import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
 import { reader as pngReader } from "../formats/png/reader.ts";
@@ -171,10 +172,6 @@ function openUnknown(
   if (problem?.code !== "syntax" || isLookalike(text) || !/^\s*\{(?!\{)/.test(text)) return fail([unsupported]);
   // The parser's message and path can quote the text, which may be a secret.
   return fail([{ ...problem, path: "$", message: "The JSON is incomplete or invalid here." }]);
-}
-
-export function reject(code: Problem["code"], message: string, expected: string): DesignReadResult {
-  return fail([{ code, path: "$", message, expected }]);
 }
 
 const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/detect.ts", {

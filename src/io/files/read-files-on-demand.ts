@@ -25,6 +25,6 @@ export async function readFilesOnDemand(
     }),
   );
   const readers = new Map(loaded);
-  const missing = { readGraph: undefined, embedded: undefined };
-  return readFiles(files, { ...options, readersOf: ({ folder }) => readers.get(folder) ?? missing });
+
+  return readFiles(files, { ...options, readersOf: ({ folder }) => readers.get(folder) ?? {} });
 }

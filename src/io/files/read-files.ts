@@ -7,6 +7,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { appendTo, ascending, definedFields } from "#src/core/util/collections.ts";
 import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
+import { reject } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
 import type {
@@ -23,7 +24,7 @@ import { baseName, folderOf } from "../import/paths.ts";
 import { parseOrigin } from "../import/provenance.ts";
 import { withoutCredentials } from "../import/remove-credentials.ts";
 import { findNearMiss } from "./explain-unsupported.ts";
-import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
+import { type IdentifiedFile, identifyFile } from "./identify-file.ts";
 
 export type ReadOutcome =
   | { readonly type: "design"; readonly path: string; readonly design: Design; readonly notes: readonly ParseWarning[] }
@@ -37,8 +38,8 @@ export type ReadOutcome =
     };
 
 export interface Readers {
-  readonly readGraph: GraphReader | undefined;
-  readonly embedded: FormatReader | undefined;
+  readonly readGraph?: GraphReader | undefined;
+  readonly embedded?: FormatReader | undefined;
 }
 
 export interface ReadContext extends ReadOptions {

@@ -114,6 +114,7 @@ export function buildExportCanvas(input: ExportInput) {
   const annotations = without(design.annotations, new Set(annotationKeys.keys()));
   return {
     shapes,
+    boxes: new Map(shapes.map(({ key, box }) => [key, box])),
     arrows,
     rest: {
       ...designToValue({ ...design, nodes: new Map(), edges: new Map(), annotations }),

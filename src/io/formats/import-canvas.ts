@@ -20,8 +20,8 @@ import { toComponent } from "./drawing/drawing-to-graph.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
 import { isExported } from "./drawing/visual.ts";
 import { createUniqueNamer } from "./export-outline.ts";
+import { reject } from "./format-reader.ts";
 import { restoreMarkdown } from "./note-text.ts";
-import { syntaxFailure } from "./syntax-failure.ts";
 
 interface ImportedElement {
   readonly key: string;
@@ -92,7 +92,7 @@ function readLine(line: Line) {
  */
 export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): DesignReadResult {
   const elements = new WorkBudget(maxExportSteps).run(() => findElements(drawing));
-  if (elements === undefined) return syntaxFailure(tooDenseMessage, "a smaller diagram");
+  if (elements === undefined) return reject("syntax", tooDenseMessage, "a smaller diagram");
   const { shapes, arrows, freeArrows } = elements;
   const { title, rest, warnings } = drawing;
   const { order, ...file } = asRecord(rest);

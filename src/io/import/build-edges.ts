@@ -81,7 +81,6 @@ function chooseBatch({ connection, source, target }: Link, rows: ImportRows): Se
 
 /** Replaces the journey keys in per-journey settings. */
 function withJourneyIds(settings: Settings, ids: ReadonlyMap<string, string>): Settings {
-  if (ids.size === 0) return settings;
   return Object.fromEntries(
     Object.entries(settings).map(([key, value]) => [
       key,

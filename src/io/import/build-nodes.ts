@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields, keyBy } from "#src/core/util/collections.ts";
+import { addTo, definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
@@ -60,8 +60,7 @@ function assignIds(components: readonly ImportedComponent[], { current, matches 
   return new Map(
     components.map(({ key, name }) => {
       const slug = toIdSlug(name);
-      const count = (counts.get(slug) ?? 0) + 1;
-      counts.set(slug, count);
+      const count = addTo(counts, slug, 1);
       const id = matches.get(key)?.id ?? nextId(current, count === 1 ? slug : `${slug.slice(0, 42)}-${count}`, used);
       used.add(id);
       return [key, id];
@@ -89,14 +88,15 @@ function groupsAround(
   rows: ImportRows,
 ): readonly ImportedComponent[] {
   const groups = new Set<ImportedComponent>();
-  let next = component.parent === undefined ? undefined : all.get(component.parent);
+  const parentOf = ({ parent }: ImportedComponent) => (parent === undefined ? parent : all.get(parent));
+  let next = parentOf(component);
   while (next?.isGroup === true && next !== component && !groups.has(next)) {
     if (groups.size === limits.depth / 2) {
       rows.warnTruncated(`Groups that are nested more than ${groups.size} levels deep were flattened.`);
       break;
     }
     groups.add(next);
-    next = next.parent === undefined ? undefined : all.get(next.parent);
+    next = parentOf(next);
   }
   return [...groups];
 }

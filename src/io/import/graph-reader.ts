@@ -1,5 +1,5 @@
 import type { Result } from "#src/core/util/result.ts";
-import type { ImportedGraph, ImportWarning } from "./imported-graph.ts";
+import type { ImportedGraph, ImportWarning, SourceLocation } from "./imported-graph.ts";
 
 /** A decoded file with "\n" line endings. `path` uses "/" and is relative to the folder that the files share. */
 export interface SourceFile {
@@ -8,6 +8,8 @@ export interface SourceFile {
   /** True if the user chose only the file's folder. */
   readonly isFromFolder?: boolean;
 }
+
+export const firstLineOf = ({ path }: SourceFile): SourceLocation => ({ file: path, line: 1 });
 
 export interface ReadOptions {
   /** The index of the page, diagram, or view. Defaults to the one that shows the architecture best. */

@@ -28,7 +28,7 @@ export class ImportRows {
   }
 
   /** Adds a row to keep or drop, or to include or skip, and returns whether the item belongs in the design. */
-  toggle(list: "guessed" | "skipped", row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
+  toggle(list: "guessed" | "skipped", row: PreviewRow, isOnByDefault: boolean): boolean {
     const answered = this.offer(row, isOnByDefault);
     this[list].push(answered);
     return answered.isOn;
@@ -89,7 +89,7 @@ export class ImportRows {
   }
 
   /** Returns a row with the user's answer, without adding it to a list. */
-  offer(row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): ToggleRow {
+  offer(row: PreviewRow, isOnByDefault: boolean): ToggleRow {
     const id = this.prefix + row.id;
     const answer = this.#answers.get(id);
     return { ...row, id, type: "toggle", isOn: typeof answer === "boolean" ? answer : isOnByDefault };

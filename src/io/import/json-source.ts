@@ -1,5 +1,6 @@
 import { type ParseErrorCode, printParseErrorCode, visit } from "jsonc-parser";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { SourceFile } from "./graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
@@ -20,6 +21,10 @@ export function asList(value: unknown): readonly unknown[] {
 export function asRecords(value: unknown): readonly JsonRecord[] {
   return asList(value).filter(isPlainRecord);
 }
+
+/** Follows keys through nested records. */
+export const fieldAt = (value: unknown, ...keys: string[]): unknown =>
+  keys.reduce((inner, key) => asRecord(inner)[key], value);
 
 export function asString(value: unknown): string {
   return typeof value === "string" ? value : "";
@@ -122,9 +127,7 @@ export function indexLines(
 ): ReadonlyMap<string, SourceLocation> {
   const locations = new Map<string, SourceLocation>();
   const lineAt = createLineCounter(text);
-  for (const match of text.matchAll(pattern)) {
-    const key = keyOf(match);
-    if (!locations.has(key)) locations.set(key, { file: path, line: lineAt(match.index) });
-  }
+  for (const match of text.matchAll(pattern))
+    getOrCreate(locations, keyOf(match), () => ({ file: path, line: lineAt(match.index) }));
   return locations;
 }

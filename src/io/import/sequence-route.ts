@@ -137,8 +137,7 @@ function mergeRepeats(
     const added: typeof merged = [];
     for (const message of messages) {
       const name = `${message.edge.id} ${pathOf(message)} ${ignoresLabels ? "" : message.label}`;
-      addTo(counts, name, 1);
-      const key = `${counts.get(name)} ${name}`;
+      const key = `${addTo(counts, name, 1)} ${name}`;
       const known = byKey.get(key);
       if (known === undefined) {
         const repeats: (typeof merged)[number] = [message];

@@ -2,6 +2,7 @@ import type { DesignNode, Provenance } from "#src/core/design/document.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Layer } from "./build-nodes.ts";
+import { isInside } from "./paths.ts";
 import { formatOrigin, linkedKeysOf, parseOrigin } from "./provenance.ts";
 
 /** Returns true if a record came from an earlier version of the source that's being imported. */
@@ -29,7 +30,7 @@ function findUnlisted({ graph: { components, listing }, matches, current, mainFi
   const byKey = groupBy([...current.nodes.values()], (node) => parseOrigin(node)?.key);
   const linked = reachableFrom(kept, (node) => linkedKeysOf(node).flatMap((key) => byKey.get(String(key)) ?? []));
   const isUnlisted = (file = ""): boolean =>
-    !listing.missing.includes(file) && listing.folders.some((folder) => folder === "" || file.startsWith(`${folder}/`));
+    !listing.missing.includes(file) && listing.folders.some((folder) => isInside(file, folder));
   const unlisted = [...linked].filter((node) => !matched.has(node) && isUnlisted(fileOf(node)));
   // Another project can have the same folders and share a few components, such as an ingress.
   return unlisted.length < kept.length ? unlisted : [];

@@ -1,4 +1,4 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, sum } from "#src/core/util/collections.ts";
 import { createCaveat, varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { firstKnown, type RawReading, type RawRun, sumBy } from "./raw-run.ts";
 
@@ -31,7 +31,7 @@ function estimateDispersion(values: readonly number[]): number {
     .map((value, at) => (value - (values[at] ?? 0)) ** 2 / (value + (values[at] ?? 0) || 1));
   // The largest 10% include the steps. Without them, a chi-squared variable has a mean of 0.62.
   const kept = ratios.sort((a, b) => a - b).slice(0, 0.9 * ratios.length);
-  return sumBy(kept, (ratio) => ratio) / kept.length / 0.62;
+  return sum(kept) / kept.length / 0.62;
 }
 
 /**
@@ -116,7 +116,7 @@ export function findSteps(
   { from, to, arrivals, counts, userTimes, userCounts }: Timeline,
   measure: (from: number, to: number) => RawReading,
 ): Required<Pick<RawRun, "steps" | "caveats">> {
-  const total = counts?.reduce((sum, count) => sum + count, 0) ?? arrivals.length;
+  const total = counts ? sum(counts) : arrivals.length;
   // Bins are whole seconds, as many timestamps are, and have at least 5 requests on average.
   const width = 1000 * Math.ceil((to - from) / 1000 / Math.min(maxBins, total / 5));
   const bins = Math.floor((to - from) / width);
@@ -154,8 +154,7 @@ export function findSteps(
   };
   if (bins < 15) return checkTrend();
   const minBins = Math.max(5, 10_000 / width, 0.03 * bins);
-  const coverageOf = (plateaus: readonly Plateau[]) =>
-    plateaus.reduce((sum, { start, end }) => sum + end - start, 0) / bins;
+  const coverageOf = (plateaus: readonly Plateau[]) => sumBy(plateaus, ({ start, end }) => end - start) / bins;
   const userBins = [...users].flatMap((level, start) => (level >= 0 ? { start, end: start + 1, level } : []));
   const byUsers = joinSegments(userBins, 0, bins, minBins);
   const flat = findFlatSegments([...rates]).filter(({ start, end }) => end - start > 3);

@@ -32,17 +32,7 @@ export interface RawRun extends RawReading {
   readonly steps?: readonly RawReading[];
 }
 
-/** Stops a reader. The message must not quote the file. */
-export class LoadTestError extends Error {
-  readonly line: number | undefined;
-
-  constructor(message: string, line?: number) {
-    super(message);
-    this.line = line;
-  }
-}
-
-const latencyKeys = ["mean", "min", "p50", "p90", "p95", "p99", "max"] as const;
+export const latencyKeys = ["mean", "min", "p50", "p90", "p95", "p99", "max"] as const;
 
 /**
  * Reads each latency by the tool's name for it.

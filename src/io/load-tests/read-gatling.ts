@@ -1,8 +1,9 @@
 import { asRecord, asString, type JsonRecord } from "../import/json-source.ts";
+import { ReadError } from "../import/read-error.ts";
 import { varyingRateCaveat } from "./caveats.ts";
 import { signatures } from "./detect-load-test.ts";
 import { hasRateChange } from "./find-steps.ts";
-import { firstKnown, LoadTestError, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
+import { firstKnown, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
 import { itemForRun, maxRuns, SampleLog } from "./sample-log.ts";
 import { jsonRecordsOf, linesOf, toNumber } from "./scan-text.ts";
 
@@ -48,7 +49,7 @@ export function readGatlingBinary(bytes: Uint8Array): readonly RawRun[] {
   const run = createRun();
   const cache = new Map<number, string>();
   const unknownRecord = () =>
-    new LoadTestError("This version of Gatling's binary log isn't supported. Paste the console summary instead.");
+    new ReadError("This version of Gatling's binary log isn't supported. Paste the console summary instead.");
   let offset = 1;
   const skip = (length: number): number => {
     if (length < 0) throw unknownRecord();

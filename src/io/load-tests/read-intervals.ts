@@ -1,15 +1,8 @@
 import { maxOf } from "#src/core/util/collections.ts";
+import { ReadError } from "../import/read-error.ts";
 import { roundedStampsCaveat } from "./caveats.ts";
 import { findSteps } from "./find-steps.ts";
-import {
-  combineReadings,
-  firstKnown,
-  LoadTestError,
-  type RawReading,
-  type RawRun,
-  readLatency,
-  sumBy,
-} from "./raw-run.ts";
+import { combineReadings, firstKnown, type RawReading, type RawRun, readLatency, sumBy } from "./raw-run.ts";
 import { readTable } from "./read-table.ts";
 import { itemForRun } from "./sample-log.ts";
 
@@ -25,7 +18,7 @@ const maxIntervals = 300_000;
 
 function addInterval(intervals: Interval[], interval: Interval): void {
   if (intervals.push(interval) > maxIntervals)
-    throw new LoadTestError("The history has over 300,000 rows. Use the tool's summary, or a shorter run.");
+    throw new ReadError("The history has over 300,000 rows. Use the tool's summary, or a shorter run.");
 }
 
 function measure(intervals: readonly Interval[]): RawReading {

@@ -1,8 +1,9 @@
 import { maxOf } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../import/json-source.ts";
+import { ReadError } from "../import/read-error.ts";
 import { varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { signatures } from "./detect-load-test.ts";
-import { firstKnown, isFailureStatus, LoadTestError, type RawRun, readLatency, sumBy } from "./raw-run.ts";
+import { firstKnown, isFailureStatus, type RawRun, readLatency, sumBy } from "./raw-run.ts";
 import { readTable } from "./read-table.ts";
 import { itemForRun, SampleLog } from "./sample-log.ts";
 import { findNumber, jsonRecordsOf, linesOf, parseDate, parseDuration, toNumber } from "./scan-text.ts";
@@ -42,9 +43,7 @@ function summarizeMetrics(metrics: Metrics, seconds: number, scenarios: readonly
     firstKnown(...keys.map((key) => toNumber(metrics.get(metric)?.[key])));
   const duration = ["http_req_duration", "grpc_req_duration"].find((name) => metrics.has(name));
   if (duration === undefined)
-    throw new LoadTestError(
-      "The k6 summary has no http_req_duration metric. Use a test that sends HTTP or gRPC requests.",
-    );
+    throw new ReadError("The k6 summary has no http_req_duration metric. Use a test that sends HTTP or gRPC requests.");
   const latencyOf = (tags: string) =>
     readLatency("avg min med p(90) p(95) p(99) max", (key) => get(duration + tags, key, key.replace(/[()]/g, "")));
   const rateOf = (metric: string) => firstKnown(get(metric, "rate"), get(metric, "count") / seconds);

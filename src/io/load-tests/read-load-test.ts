@@ -1,8 +1,9 @@
-import { definedFields, descending, unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { fail, type Result } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
+import { catchReadError, ReadError } from "../import/read-error.ts";
 import { createCaveat, findCaveats } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
 import {
@@ -21,7 +22,7 @@ import {
   type LoadTestTool,
   loadTestToolList,
 } from "./load-test.ts";
-import { firstKnown, LoadTestError, type RawLatency, type RawReading, type RawRun } from "./raw-run.ts";
+import { firstKnown, latencyKeys, type RawLatency, type RawReading, type RawRun } from "./raw-run.ts";
 import { readGatlingBinary, readGatlingConsole, readGatlingLog, readGatlingStats } from "./read-gatling.ts";
 import {
   readBombardierJson,
@@ -97,22 +98,24 @@ const maxConsoleLength = 10_000_000;
 export function readLoadTest(
   input: Uint8Array | string,
 ): Result<readonly [LoadTestRun, ...LoadTestRun[]], LoadTestProblem> {
-  try {
-    const results = readRawRuns(input);
-    const runs = results.flatMap(([tool, format, found]) =>
-      found.filter(hasRequests).map((run) => ({ tool, format, run })),
-    );
-    if (runs.length > maxRuns) throw new LoadTestError(tooManyRunsMessage);
-    const [first, ...others] = runs.map(({ tool, format, run }) => finishRun(run.tool ?? tool, format, run));
-    if (first !== undefined) return succeed([first, ...others]);
-    const [tool] = results[0] ?? [];
-    return fail({
-      message: `The ${tool} result has no readable requests. Check that the test ran and that the file is complete.`,
-    });
-  } catch (error) {
-    if (!(error instanceof LoadTestError)) throw error;
-    return fail({ message: error.message, ...definedFields({ line: error.line }) });
-  }
+  const read = catchReadError(() => readRuns(input));
+  if (read.ok) return read;
+  const { message, at } = read.problem;
+  return fail({ message, ...(at && { line: at.line }) });
+}
+
+function readRuns(input: Uint8Array | string): readonly [LoadTestRun, ...LoadTestRun[]] {
+  const results = readRawRuns(input);
+  const runs = results.flatMap(([tool, format, found]) =>
+    found.filter(hasRequests).map((run) => ({ tool, format, run })),
+  );
+  if (runs.length > maxRuns) throw new ReadError(tooManyRunsMessage);
+  const [first, ...others] = runs.map(({ tool, format, run }) => finishRun(run.tool ?? tool, format, run));
+  if (first !== undefined) return [first, ...others];
+  const [tool] = results[0] ?? [];
+  throw new ReadError(
+    `The ${tool} result has no readable requests. Check that the test ran and that the file is complete.`,
+  );
 }
 
 function hasRequests({ requests, rate, latency }: RawRun): boolean {
@@ -121,7 +124,7 @@ function hasRequests({ requests, rate, latency }: RawRun): boolean {
 
 function readRawRuns(input: Uint8Array | string): readonly (readonly [LoadTestTool, string, readonly RawRun[]])[] {
   if (input.length > maxLoadTestBytes)
-    throw new LoadTestError("The file is over 200 MB. Use the tool's summary, or a shorter run.");
+    throw new ReadError("The file is over 200 MB. Use the tool's summary, or a shorter run.");
   if (typeof input !== "string" && isGatlingBinary(input)) return [["Gatling", "binary log", readGatlingBinary(input)]];
   const text = cleanOutput(typeof input === "string" ? input.replace(/^\ufeff/, "") : decode(input));
   const nearEnds = detectLayouts(sampleEnds(text));
@@ -132,7 +135,7 @@ function readRawRuns(input: Uint8Array | string): readonly (readonly [LoadTestTo
   if (best === undefined) {
     const subject =
       text.trim() === "" ? "The file is empty" : "The file isn't a load test result in a supported format";
-    throw new LoadTestError(`${subject}. Use the summary or the samples from ${loadTestToolList}.`);
+    throw new ReadError(`${subject}. Use the summary or the samples from ${loadTestToolList}.`);
   }
   // A log or a page with console output can also quote a piece of JSON, so JSON has to be the whole file to win.
   const isQuoted = consoles.length > 0 && best[1].includes("JSON") && !/^\s{0,999}[{[]/.test(text);
@@ -151,7 +154,7 @@ function decode(bytes: Uint8Array): string {
   const start = new TextDecoder().decode(bytes.subarray(0, 20_000));
   // Only labels and messages can have characters in an unknown encoding, so the numbers are still readable.
   if (detectLayouts(cleanOutput(start)).length > 0) return new TextDecoder().decode(bytes);
-  throw new LoadTestError(
+  throw new ReadError(
     /Result.{1,20}Attack/s.test(start)
       ? 'The file is in vegeta\'s binary format. Convert it with "vegeta report" or "vegeta encode".'
       : "The file isn't text. If it's compressed, extract it. If it's a spreadsheet, save it as CSV.",
@@ -184,16 +187,8 @@ function orNull(value = Number.NaN): number | null {
   return value >= 0 && value < 1e15 ? roundToDigits(value, 12) : null;
 }
 
-function finishLatency({ mean, min, p50, p90, p95, p99, max }: RawLatency = {}): LoadTestLatency {
-  return {
-    mean: orNull(mean),
-    min: orNull(min),
-    p50: orNull(p50),
-    p90: orNull(p90),
-    p95: orNull(p95),
-    p99: orNull(p99),
-    max: orNull(max),
-  };
+function finishLatency(raw: RawLatency = {}): LoadTestLatency {
+  return Object.fromEntries(latencyKeys.map((key) => [key, orNull(raw[key])])) as LoadTestLatency;
 }
 
 function finishReading(raw: RawReading, run: RawRun): LoadTestReading {

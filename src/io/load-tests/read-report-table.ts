@@ -1,12 +1,5 @@
-import {
-  combineReadings,
-  firstKnown,
-  LoadTestError,
-  type RawReading,
-  type RawRun,
-  readLatency,
-  sumBy,
-} from "./raw-run.ts";
+import { ReadError } from "../import/read-error.ts";
+import { combineReadings, firstKnown, type RawReading, type RawRun, readLatency, sumBy } from "./raw-run.ts";
 import { readTable } from "./read-table.ts";
 import { itemForRun, maxRuns, tooManyRunsMessage } from "./sample-log.ts";
 
@@ -28,13 +21,13 @@ export function groupReportRows(allRows: readonly RawReading[]): readonly RawRun
   const endpointsIn = (some: readonly RawReading[]) =>
     some.filter((row) => row !== total && !/^Total$/i.test(row.name ?? ""));
   if (totals.length === 1) return [{ ...total, endpoints: endpointsIn(rows) }];
-  if (totals.length > maxRuns) throw new LoadTestError(tooManyRunsMessage);
+  if (totals.length > maxRuns) throw new ReadError(tooManyRunsMessage);
   const ends = totals.map((row) => rows.indexOf(row));
   return ends.map((end, index) => ({ ...rows[end], endpoints: rows.slice((ends[index - 1] ?? -1) + 1, end) }));
 }
 
 export function rejectLocustFailures(): never {
-  throw new LoadTestError("The file lists only Locust's failures. Use the file that ends with _stats.csv.");
+  throw new ReadError("The file lists only Locust's failures. Use the file that ends with _stats.csv.");
 }
 
 const latencyColumns =
@@ -50,7 +43,7 @@ export function readReportTable(text: string): readonly RawRun[] {
     const [, count = "", unit] = /^(.*)\/(sec|min|hour)$/.exec(row.text(rateColumn)) ?? [];
     const name = row.text("label|name");
     const rows = itemForRun(tables, row.run, () => []);
-    if (rows.length === maxRows) throw new LoadTestError("The report has over 100,000 rows. Keep only its total row.");
+    if (rows.length === maxRows) throw new ReadError("The report has over 100,000 rows. Keep only its total row.");
     rows.push({
       name: /^(?:Aggregated|Total)$/i.test(name) ? name : `${row.text("type|method")} ${name}`.trim(),
       requests: row.integer("samples|requestcount"),

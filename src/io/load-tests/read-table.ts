@@ -1,8 +1,8 @@
 import { normalizeNumberText } from "#src/core/util/amounts/normalize-number-text.ts";
 import { interpretNumber } from "#src/core/util/amounts/number-interpretations.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { ReadError } from "../import/read-error.ts";
 import { layoutOfHeader, maxLinesBeforeTable, toColumnKeys } from "./detect-load-test.ts";
-import { LoadTestError } from "./raw-run.ts";
 import { realignCells } from "./realign-cells.ts";
 import { parseDate, toEpochMs } from "./scan-text.ts";
 
@@ -118,16 +118,17 @@ export function* readTable(
   let columns = nameColumns(example, headerless?.nameColumns(example) ?? []);
   const indexes = new Map<string, number>();
   const cellOf = (column: string): string => {
-    if (!indexes.has(column))
-      indexes.set(column, columns.indexOf(column.split("|").find((name) => columns.includes(name)) ?? "?"));
-    return cells[indexes.get(column) ?? -1]?.trim() ?? "";
+    const index = getOrCreate(indexes, column, () =>
+      columns.indexOf(column.split("|").find((name) => columns.includes(name)) ?? "?"),
+    );
+    return cells[index]?.trim() ?? "";
   };
   const parse = (cell: string, isInteger: boolean): number => {
     if (/^\d+(?:\.\d{4,})?$/.test(cell)) return Number(cell);
     const [, digits, exponent = ""] = digitsOf(cell) ?? [];
     if (digits === undefined) return Number.NaN;
     if (!isInteger && /^\d+(?:\.\d{3}){2,}$/.test(digits))
-      throw new LoadTestError(
+      throw new ReadError(
         "A spreadsheet turned decimals into thousands, as in 12.345.678 for 12.345678. Use the tool's original file.",
       );
     const readings = interpretNumber(digits);
@@ -157,6 +158,5 @@ export function* readTable(
 }
 
 function mostFrequent(header: string): string {
-  const countOf = (separator: string) => header.split(separator).length;
-  return [",", ";", "\t", "|"].reduce((best, separator) => (countOf(separator) > countOf(best) ? separator : best));
+  return maxBy([",", ";", "\t", "|"], (separator) => header.split(separator).length) ?? ",";
 }

@@ -1,9 +1,10 @@
 import { ascending, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { ReadError } from "../import/read-error.ts";
 import { createCaveat, roundedStampsCaveat } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
 import { findSteps } from "./find-steps.ts";
-import { LoadTestError, type RawLatency, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
+import { type RawLatency, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
 
 const maxSamples = 2_000_000;
 /** URLs that contain IDs would otherwise make an endpoint of each request. */
@@ -62,7 +63,7 @@ export class SampleLog {
       return;
     }
     if (this.size === maxSamples)
-      throw new LoadTestError("The file has over 2 million requests. Use the tool's summary, or a shorter run.");
+      throw new ReadError("The file has over 2 million requests. Use the tool's summary, or a shorter run.");
     // A spreadsheet keeps six digits of a timestamp.
     this.#hasExactStamps ||= stamp < 1e11 || Math.round(stamp) % 1e6 > 0;
     let name = this.#names.get(label);
@@ -181,7 +182,7 @@ export const tooManyRunsMessage = "The file has over 500 runs. Split it into sma
 
 /** Returns the item for a run of a file, and creates it if the run is new. */
 export function itemForRun<Item>(items: Item[], run: number, create: () => Item): Item {
-  if (run >= maxRuns) throw new LoadTestError(tooManyRunsMessage);
+  if (run >= maxRuns) throw new ReadError(tooManyRunsMessage);
   items[run] ??= create();
   return items[run];
 }

@@ -1,7 +1,7 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { asNumber, type JsonRecord, parseJsonDocuments, tryParseJson } from "../import/json-source.ts";
-import { LoadTestError } from "./raw-run.ts";
+import { ReadError } from "../import/read-error.ts";
 
 /** Yields lines one at a time, so that a large file needs no array of them. */
 export function* linesOf(text: string): Generator<string> {
@@ -55,11 +55,11 @@ export function* jsonRecordsOf(text: string, marker: RegExp): Generator<JsonReco
   }
   if (hasLines) return;
   if (text.length > maxDocumentLength)
-    throw new LoadTestError("The JSON document is over 20 MB. Use the tool's summary, or one JSON object per line.");
+    throw new ReadError("The JSON document is over 20 MB. Use the tool's summary, or one JSON object per line.");
   const start = Math.max(0, text.search(/(?:\[\s{0,99})?\{\s{0,99}"/));
   const end = text.lastIndexOf(text[start] === "[" ? "]" : "}") + 1 || text.length;
   const json = text.slice(0, start).replace(/[^\n]+/g, "") + text.slice(start, end).replace(/,(?=\s{0,99}[}\]])/g, "");
   const parsed = parseJsonDocuments({ path: "", text: json });
-  if (!parsed.ok) throw new LoadTestError(`${parsed.problem.message} Export it again.`, parsed.problem.at?.line);
+  if (!parsed.ok) throw new ReadError(`${parsed.problem.message} Export it again.`, parsed.problem.at);
   yield* parsed.value.flat().filter(isPlainRecord);
 }

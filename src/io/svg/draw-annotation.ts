@@ -5,7 +5,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
 import { minOf } from "#src/core/util/collections.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
-import { escapeXml, num } from "./svg-text.ts";
+import { boxAttributes, escapeXml, num } from "./svg-text.ts";
 
 /** Draws a note, text, image, frame, or freehand stroke. `textScale` enlarges only its text. */
 export function drawAnnotation(
@@ -31,7 +31,7 @@ export function drawAnnotation(
  * assume one.
  */
 function drawImage({ text = "" }: Annotation, { type, data }: DesignImage, box: Box): string {
-  const frame = `x="${num(box.x)}" y="${num(box.y)}" width="${num(box.width)}" height="${num(box.height)}"`;
+  const frame = boxAttributes(box);
   const title = text.trim() === "" ? "" : `<title>${escapeXml(text.trim())}</title>`;
   const background = type === "image/png" ? `<rect ${frame} fill="${palettes.light.canvas}"/>` : "";
   return `<g role="img">${title}${background}<image ${frame} preserveAspectRatio="none" href="data:${type};base64,${data}"/></g>`;

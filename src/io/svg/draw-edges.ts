@@ -27,7 +27,7 @@ interface EdgeContext {
   readonly textScale: number;
 }
 
-interface DrawnEdges {
+export interface DrawnEdges {
   /** The SVG that goes below the cards, and above them. */
   readonly below: readonly string[];
   readonly above: readonly string[];

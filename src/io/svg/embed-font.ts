@@ -1,18 +1,11 @@
 import { toBase64 } from "#src/core/util/base64.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
+import { decodeEntities } from "../import/decode-entities.ts";
 
 /** A unique family name, so that an inlined SVG doesn't override the host page's Inter font. */
 const family = "Plimsoll Inter";
-
-const xmlEntities: ReadonlyMap<string, string> = new Map([
-  ["&amp;", "&"],
-  ["&lt;", "<"],
-  ["&gt;", ">"],
-  ["&quot;", '"'],
-  ["&apos;", "'"],
-]);
 
 /**
  * Embeds the glyphs that an SVG uses (about 15 kB), so that it looks the same on machines without Inter. Viewers that
@@ -51,10 +44,8 @@ async function embedFaces(svg: string, faceOf: typeof fontFace): Promise<string>
 
 /** Returns the distinct characters that an SVG uses at one font weight. */
 function findUsedChars(svg: string, weight: 400 | 600): string {
-  const chars = new Set<string>();
-  for (const [, attributes = "", content = ""] of svg.matchAll(/<text ([^>]*)>([^<]*)<\/text>/g)) {
-    if (attributes.includes('font-weight="600"') !== (weight === 600)) continue;
-    for (const char of content.replace(/&[a-z]+;/g, (name) => xmlEntities.get(name) ?? "")) chars.add(char);
-  }
-  return [...chars].join("");
+  const texts = [...svg.matchAll(/<text ([^>]*)>([^<]*)<\/text>/g)].flatMap(([, attributes = "", content = ""]) =>
+    attributes.includes('font-weight="600"') === (weight === 600) ? decodeEntities(content) : [],
+  );
+  return unique(texts.join("")).join("");
 }

@@ -86,6 +86,11 @@ export function legendEntries(
       width: 34,
     };
   };
+  const barEntry = (label: string, bars: Parameters<typeof drawBars>[1]): LegendEntry => ({
+    label,
+    symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, bars, backdrop),
+    width: 34,
+  });
   const categories = cards.map(({ card }) => card.category);
   const strokeStyles = meaningfulStrokes(edges);
   const barStates = cards.flatMap(({ card }) => (card.shardBars ?? [card.bar]).map((bar) => bar?.state));
@@ -102,12 +107,12 @@ export function legendEntries(
     ),
     journeyName !== null &&
       line(`${journeyName}: rate and mean latency of each step`, { strokeStyle: "solid", state: "journey" }),
-    ...usedKeys(barLabels, barStates).map((state) => ({
-      label: barLabels[state],
-      symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, [{ state, fill: barFills[state] }], backdrop),
-      width: 34,
-    })),
-    cards.some(({ card }) => card.shardBars !== null) && shardEntry(backdrop),
+    ...usedKeys(barLabels, barStates).map((state) => barEntry(barLabels[state], [{ state, fill: barFills[state] }])),
+    cards.some(({ card }) => card.shardBars !== null) &&
+      barEntry(
+        "Utilization by shard",
+        [0.5, 0.7, 0.5].map((fill) => ({ fill, state: "ok" })),
+      ),
     ...usedKeys(severityTitles, severities).map((severity) => ({
       label: `${severityTitles[severity]} risk`,
       symbol: drawRiskIcon({ x: 0, y: 2 }, severity, backdrop),
@@ -135,13 +140,4 @@ function stackEntry({ panel, edge }: DiagramPalette): LegendEntry {
   const sheet = (offset: number): string =>
     svgRect({ x: offset, y: 6 - offset, width: 22, height: 13 }, 3, `fill="${panel}" stroke="${edge}"`);
   return { label: "Multiple instances", symbol: [5, 2.5, 0].map(sheet).join(""), width: 27 };
-}
-
-function shardEntry(palette: DiagramPalette): LegendEntry {
-  const bars = [0.5, 0.7, 0.5].map((fill) => ({ fill, state: "ok" }) as const);
-  return {
-    label: "Utilization by shard",
-    symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, bars, palette),
-    width: 34,
-  };
 }

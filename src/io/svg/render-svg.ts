@@ -23,8 +23,7 @@ import {
 } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
-import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
-import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
@@ -39,14 +38,14 @@ import { drawAnnotation } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
 import { drawContainers } from "./draw-containers.ts";
-import { drawEdges } from "./draw-edges.ts";
+import { type DrawnEdges, drawEdges } from "./draw-edges.ts";
 import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import type { ImageBackground } from "./image-options.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
-import { svgRoot } from "./svg-root.ts";
-import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+import { backdropOf, svgRoot } from "./svg-root.ts";
+import { boxAttributes, escapeXml, svgPill } from "./svg-text.ts";
 import { drawOutsideCount, outsideLabel, viewTitle } from "./view-labels.ts";
 
 const size = 12.5;
@@ -58,15 +57,8 @@ function drawStepBadge(card: Position, step: JourneyStep, palette: DiagramPalett
   const [fill, ink] = isParallel ? [palette.panel, palette.brand] : [palette.brand, palette.onBrand];
   const [x, y] = [card.x + 6, card.y + 3 - height];
   const width = Math.max(height, textWidth(step.label, size, 600) + 5);
-  return [
-    svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${isParallel ? ` stroke="${ink}"` : ""}`),
-    svgText(x + width / 2, baselineAt(y + height / 2, size), step.label, {
-      size,
-      ink,
-      isStrong: true,
-      align: "middle",
-    }),
-  ].join("");
+  const paint = `fill="${fill}"${isParallel ? ` stroke="${ink}"` : ""}`;
+  return svgPill({ x, y, width, height }, paint, step.label, { size, ink, isStrong: true });
 }
 
 export type { DiagramMetrics };
@@ -117,22 +109,18 @@ export function renderSvg(
   // Lines and labels can extend into the margin. A negative size still gives the right sides.
   const content = boundingBoxOf([drawn.bounds, expandBox(drawn.extent, -margin + 4)]);
   const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, title, legend, backdrop);
-  const view = {
-    x: bounds.x - margin,
-    y: bounds.y - margin,
-    width: Math.max(120, bounds.width + 2 * margin),
-    height: Math.max(80, bounds.height + 2 * margin),
-  };
-  const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
-  const background = options.background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`;
+  const padded = expandBox(bounds, margin);
+  const view = { ...padded, width: Math.max(120, padded.width), height: Math.max(80, padded.height) };
+  const background =
+    options.background === "transparent" ? "" : `<rect ${boxAttributes(view)} fill="${backdrop.canvas}"/>`;
   const svg = joinNonEmpty([svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"], "\n");
   return `${options.withSource ? embedInSvg(svg, printDesignFile(design.shown?.main ?? design)) : svg}\n`;
 }
 
 /** Positions are in canvas units. */
-export interface DrawnDiagram {
+export interface DrawnDiagram extends Pick<DrawnEdges, "labels" | "omittedLabels"> {
   readonly cards: ReadonlyMap<string, Box>;
-  readonly labels: ReadonlyMap<string, LabelPlacement<LabelShape>>;
+
   /** The SVG elements. */
   readonly body: string;
   /** The box around the cards, groups, and annotations. */
@@ -142,7 +130,6 @@ export interface DrawnDiagram {
   readonly backdrop: DiagramPalette;
   readonly legend: readonly LegendEntry[];
   readonly truncatedNotes: readonly Annotation[];
-  readonly omittedLabels: readonly { readonly source: string; readonly target: string; readonly label: string }[];
 }
 
 /** Draws a diagram without a frame, with the detail that the canvas has at `zoom`. */
@@ -163,8 +150,7 @@ export function drawDiagram(
   );
   const groups = collapsedViewOf(scene.design);
   const palette = palettes[theme];
-  // Text and lines on a white background need the light theme's colors, even if the cards are dark.
-  const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
+  const backdrop = backdropOf(palette, background);
   const kindOf = (id: string) => kindOfNode(scene.design, catalog, id);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
   const { isSketch, fullReport, journey } = appearance;
@@ -267,7 +253,7 @@ export function drawDiagram(
   return {
     body: joinNonEmpty(body, "\n"),
     bounds: scene.bounds,
-    extent: { x: extent.x - 6, y: extent.y - 6, width: extent.width + 12, height: extent.height + 12 },
+    extent: expandBox(extent, 6),
     backdrop,
     legend: legendEntries(subjects, palette, backdrop),
     cards: scene.nodeBoxes,

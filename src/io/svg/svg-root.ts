@@ -1,5 +1,7 @@
+import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { xlinkNamespace } from "./draw-tile.ts";
+import type { ImageBackground } from "./image-options.ts";
 import { escapeXml, num } from "./svg-text.ts";
 
 /** Fallback fonts that are no wider than Inter are listed first. */
@@ -12,3 +14,7 @@ export function svgRoot({ x, y, width, height }: Box, title: string): string {
     `<title>${escapeXml(title)}</title>`,
   ].join("\n");
 }
+
+/** Text and lines on a white background need the light theme's colors, even if the cards are dark. */
+export const backdropOf = (palette: DiagramPalette, background?: ImageBackground): DiagramPalette =>
+  background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;

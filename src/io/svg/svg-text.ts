@@ -1,22 +1,13 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 
 /** Escapes text for XML content or an attribute value. Drops characters that XML forbids. */
 export function escapeXml(text: string): string {
-  let safe = "";
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0;
-    const allowed =
-      code === 9 ||
-      code === 10 ||
-      code === 13 ||
-      (code >= 32 && code < 0xd800) ||
-      (code > 0xdfff && code < 0xfffe) ||
-      code > 0xffff;
-    if (!allowed) continue;
-    safe += escapes.get(character) ?? character;
-  }
-  return safe;
+  return text.replace(
+    /[&<>"']|[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu,
+    (char) => escapes.get(char) ?? "",
+  );
 }
 
 const escapes: ReadonlyMap<string, string> = new Map([
@@ -37,17 +28,13 @@ export interface TextStyle {
   readonly isRightToLeft?: boolean;
 }
 
-const anchors = {
-  leftToRight: { left: "start", middle: "middle", right: "end" },
-  rightToLeft: { left: "end", middle: "middle", right: "start" },
-} as const;
-
 /** Renders one line of text with its baseline at `y`. Returns an empty string for blank text. */
 export function svgText(x: number, y: number, content: string, style: TextStyle): string {
   if (content.trim() === "") return "";
   const { size, ink, isStrong = false, align = "left" } = style;
   const isRtl = style.isRightToLeft ?? isRightToLeft(content);
-  const anchor = anchors[isRtl ? "rightToLeft" : "leftToRight"][align];
+  const startSide = isRtl ? "right" : "left";
+  const anchor = align === "middle" ? align : align === startSide ? "start" : "end";
   return [
     `<text x="${num(x)}" y="${num(y)}" font-size="${num(size)}"`,
     isStrong ? ' font-weight="600"' : "",
@@ -63,8 +50,20 @@ export function baselineAt(y: number, fontSize: number): number {
 }
 
 /** `paint` is the rectangle's fill and stroke attributes. */
-export function svgRect({ x, y, width, height }: Box, radius: number, paint: string): string {
-  return `<rect x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="${num(radius)}" ${paint}/>`;
+export function svgRect(box: Box, radius: number, paint: string): string {
+  return `<rect ${boxAttributes(box)} rx="${num(radius)}" ${paint}/>`;
+}
+
+export function boxAttributes({ x, y, width, height }: Box): string {
+  return `x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}"`;
+}
+
+/** Draws a box with round ends, and text at its center. */
+export function svgPill(box: Box, paint: string, text: string, style: TextStyle): string {
+  const { x, y } = centerOf(box);
+  return (
+    svgRect(box, box.height / 2, paint) + svgText(x, baselineAt(y, style.size), text, { ...style, align: "middle" })
+  );
 }
 
 /** Formats a number for an SVG attribute, with at most two decimals. Canvas coordinates never produce an exponent. */

@@ -1,7 +1,7 @@
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
@@ -10,7 +10,7 @@ import { findById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DiagramMetrics } from "./diagram-appearance.ts";
-import { baselineAt, svgRect, svgText } from "./svg-text.ts";
+import { svgPill } from "./svg-text.ts";
 
 export const diagramName = ({ shown }: Design): string => (shown ? recordName(shown.view) : mainViewName);
 
@@ -33,10 +33,5 @@ export function viewTitle(diagram: Design, report: DiagramMetrics | null): strin
 export const outsideLabel = "Connections that lead outside this view";
 
 export function drawOutsideCount(box: Box, count: number | "n", { panel, edge, muted }: DiagramPalette): string {
-  const { x, y } = centerOf(box);
-  const size = box.height / 1.5;
-  return (
-    svgRect(box, box.height / 2, `fill="${panel}" stroke="${edge}"`) +
-    svgText(x, baselineAt(y, size), `+${count}`, { size, ink: muted, align: "middle" })
-  );
+  return svgPill(box, `fill="${panel}" stroke="${edge}"`, `+${count}`, { size: box.height / 1.5, ink: muted });
 }

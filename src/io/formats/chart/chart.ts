@@ -11,6 +11,9 @@ import {
   type ImportWarning,
   type SourceLocation,
 } from "#src/io/import/imported-graph.ts";
+import type { PatternTable } from "../../import/collections.ts";
+import { matchRow } from "../../import/collections.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { type ShapeKind, splitTechnologies, type TypeClues } from "../../import/weigh-clues.ts";
 import { joinLabelLines, namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { hidesType } from "../drawing/split-label.ts";
@@ -32,27 +35,17 @@ export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "s
 
 export type ChartConnection = Omit<ImportedConnection, "key">;
 
-/** Ends the parse of a chart that's broken or too large. `readPages` turns it into a result. */
-export class ChartError extends Error {
-  readonly at: SourceLocation;
-
-  constructor(message: string, at: SourceLocation) {
-    super(message);
-    this.at = at;
-  }
-}
-
 /** If a label is longer than this, only its first line becomes the name. */
 const maxNameLength = 40;
 
 /** Throws if blocks are nested too deeply. This bounds every recursion and every walk to the root. */
 export function checkDepth(depth: number, at: SourceLocation): void {
-  if (depth > limits.depth) throw new ChartError(`Blocks are nested more than ${limits.depth} levels deep.`, at);
+  if (depth > limits.depth) throw new ReadError(`Blocks are nested more than ${limits.depth} levels deep.`, at);
 }
 
 export function checkCount(count: number, noun: "components" | "connections" | "messages", at: SourceLocation): void {
   const limit = noun === "components" ? limits.nodes : limits.edges;
-  if (count > limit) throw new ChartError(`The diagram has more than ${formatCount(limit)} ${noun}.`, at);
+  if (count > limit) throw new ReadError(`The diagram has more than ${formatCount(limit)} ${noun}.`, at);
 }
 
 /** One diagram that's being parsed: its components by key, and the connections between them. */
@@ -141,7 +134,7 @@ export function setLabel(node: ChartNode, label: string): void {
   node.tags = [...splitTechnologies(others[0] ?? "").filter(namesProduct), ...(node.tags ?? [])].slice(0, 20);
 }
 
-const shapeKinds: readonly (readonly [RegExp, ShapeKind])[] = [
+const shapeKinds: PatternTable<ShapeKind> = [
   [
     /^(?:(?:lin-)?cyl|(?:lined-)?cylinder|db|database|disk|bow-rect|stored.data|datastore|sql_table)$/,
     "relational-database",
@@ -151,7 +144,7 @@ const shapeKinds: readonly (readonly [RegExp, ShapeKind])[] = [
 ];
 
 /** These shapes give a type only if the name doesn't. */
-const fallbackKinds: readonly (readonly [RegExp, string])[] = [
+const fallbackKinds: PatternTable = [
   [/^actor$|person$/, "client"],
   [/^cloud$/, "external-api"],
   [/^storage$/, "object-storage"],
@@ -160,6 +153,6 @@ const fallbackKinds: readonly (readonly [RegExp, string])[] = [
 
 /** Records the type that a shape suggests, by the shape's name in any diagram language. */
 export function setShape(node: ChartNode, shape: string): void {
-  node.shapeKind ??= shapeKinds.find(([names]) => names.test(shape))?.[1];
-  node.fallbackKind ??= fallbackKinds.find(([names]) => names.test(shape))?.[1];
+  node.shapeKind ??= matchRow(shapeKinds, shape);
+  node.fallbackKind ??= matchRow(fallbackKinds, shape);
 }

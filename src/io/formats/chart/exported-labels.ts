@@ -77,12 +77,17 @@ function readCount(clause: string, canBeInstances: boolean): ImportedSizes {
   return { instances: count, autoscaling: { min: count, max: Number(maxDigits.replaceAll(",", "")) } };
 }
 
-const conditions: Readonly<Record<string, string>> = {
-  "reads only": "read",
-  "writes only": "write",
-  "every request": "always",
-  fallback: "fallback",
-};
+/** Clauses that have no number, with the settings that they describe. */
+const fixedClauses = new Map<string, Settings>([
+  ["reads only", { condition: "read" }],
+  ["writes only", { condition: "write" }],
+  ["every request", { condition: "always" }],
+  ["fallback", { condition: "fallback" }],
+  ["optional", { optional: true }],
+  ["transaction", { transaction: true }],
+  ["replication", { mode: "replication" }],
+  ["breaker", { circuitBreaker: true }],
+]);
 
 /** Clauses that give one number, by the connection setting that they describe. */
 const numberClauses: Readonly<Record<string, RegExp>> = {
@@ -99,11 +104,8 @@ export function readConditions(clauses: readonly string[]): Settings {
 }
 
 function readCondition(clause: string): Settings {
-  if (Object.hasOwn(conditions, clause)) return { condition: conditions[clause] ?? "always" };
-  if (clause === "optional") return { optional: true };
-  if (clause === "transaction") return { transaction: true };
-  if (clause === "replication") return { mode: "replication" };
-  if (clause === "breaker") return { circuitBreaker: true };
+  const fixed = fixedClauses.get(clause);
+  if (fixed !== undefined) return fixed;
   for (const [key, pattern] of Object.entries(numberClauses)) {
     const digits = pattern.exec(clause)?.[1];
     if (digits !== undefined) return { [key]: Number(digits.replaceAll(",", "")) };

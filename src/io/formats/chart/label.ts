@@ -10,7 +10,7 @@ const maxLabelLength = 2000;
  */
 export function parseLabelLines(label: string): readonly string[] {
   const text = label.slice(0, maxLabelLength).trim();
-  if (text === "") return [];
+
   const isMarkdown = /^`[\s\S]*`$/.test(text);
   return text
     .replace(/<br\s{0,9}\/?>|<\/(?:div|p|h\d|li)>|<hr\s?\/?>|\\n/gi, "\n")

@@ -1,7 +1,8 @@
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import type { PatternTable } from "../../import/collections.ts";
 
 /** The long names in icon sets, and the short ones that the name table has. */
-const longNames: readonly (readonly [RegExp, string])[] = [
+const longNames: PatternTable = [
   [/simple storage service.*/, "S3"],
   [/simple queue service.*/, "SQS"],
   [/simple notification service.*/, "SNS"],

@@ -1,8 +1,10 @@
-import { fail, succeed } from "#src/core/util/result.ts";
+import { fail, succeed, valueOrNull } from "#src/core/util/result.ts";
 import type { GraphResult, ReadInput } from "../../import/graph-reader.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
+import { catchReadError, ReadError } from "../../import/read-error.ts";
 import { type GraphPage, selectPage } from "../drawing/select-page.ts";
-import { type Chart, ChartError } from "./chart.ts";
+import type { Chart } from "./chart.ts";
 import { toGraph } from "./to-graph.ts";
 
 /** One diagram of a file that can have several. */
@@ -22,20 +24,16 @@ export const maxPages = 100;
 export function readPages(input: ReadInput, findPages: () => readonly Page[]): GraphResult {
   const problems: ImportWarning[] = [];
   const attempt = <Value>(task: () => readonly Value[]): readonly Value[] => {
-    try {
-      return task();
-    } catch (error) {
-      if (!(error instanceof ChartError)) throw error;
-      problems.push({ message: error.message, at: error.at });
-      return [];
-    }
+    const result = catchReadError(task);
+    if (!result.ok) problems.push(result.problem);
+    return valueOrNull(result) ?? [];
   };
   const found = attempt(findPages);
   const pages = found.slice(0, maxPages).flatMap((page, index) => attempt(() => [readPage(page, index)]));
   const unread = found[maxPages];
   if (unread !== undefined) problems.push({ message: `Only the first ${maxPages} diagrams were read.`, at: unread.at });
   if (pages.length === 0)
-    return fail(problems[0] ?? { message: "The file has no diagram.", at: { file: input.files[0].path, line: 1 } });
+    return fail(problems[0] ?? { message: "The file has no diagram.", at: firstLineOf(input.files[0]) });
   return succeed(selectPage(pages, input.page, problems));
 }
 
@@ -43,7 +41,7 @@ function readPage({ at, name, weight = 1, read }: Page, index: number): GraphPag
   const graph = toGraph(read());
   if (graph.components.length === 0) {
     const [cause] = graph.warnings;
-    throw new ChartError(cause?.message ?? "The diagram has no components.", cause?.at ?? at);
+    throw new ReadError(cause?.message ?? "The diagram has no components.", cause?.at ?? at);
   }
 
   return { name: name ?? graph.title ?? `Diagram ${index + 1}`, graph, weight };

@@ -101,7 +101,7 @@ export class Sequence {
       parent: this.#received.get(source)?.at(-1) ?? null,
       order: this.#nextOrder(source, path),
     });
-    if (!this.#callers.has(target)) this.#callers.set(target, source);
+    getOrCreate(this.#callers, target, () => source);
     for (const { callers } of path) callers.add(source);
   }
 

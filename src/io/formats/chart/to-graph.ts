@@ -1,5 +1,6 @@
 import { limits } from "#src/core/design/limits.ts";
 import { addTo, definedFields } from "#src/core/util/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { readSizes, withoutCount } from "../drawing/read-sizes.ts";
 import type { Chart, ChartNode } from "./chart.ts";
@@ -21,8 +22,7 @@ export function toGraph(chart: Chart): ImportedGraph {
     (node.shapeKind !== undefined || (!parents.has(node) && connected.has(node.key)));
   const isLayoutOnly = (node: ChartNode): boolean =>
     node.isGroup && node.name === "" && node.kind === undefined && !connected.has(node.key);
-  const memberCounts = new Map<ChartNode, number>();
-  for (const [node, above] of ancestors) if (!node.isGroup) for (const group of above) addTo(memberCounts, group, 1);
+  const members = indexBy(ancestors, ([node, above]) => (node.isGroup ? [] : above));
   const components = [...ancestors]
     .filter(([node, above]) => !isLayoutOnly(node) && !above.some(isSingle))
     .map(([node, above]): ImportedComponent => {
@@ -33,7 +33,7 @@ export function toGraph(chart: Chart): ImportedGraph {
       const store = above.find(({ shapeKind }) => shapeKind !== undefined);
       const { key, at, kind, technology, description, settings, shape } = node;
       // A deployment node, such as "web x4", sizes the only component that it runs.
-      const hosts = above.filter((group) => memberCounts.get(group) === 1).map(({ name }) => name);
+      const hosts = above.filter((group) => members.get(group)?.length === 1).map(({ name }) => name);
       const label = [node.name, technology, ...hosts, description].join("\n");
       const sizes = node.sizes ?? (isGroup || kind !== undefined ? undefined : readSizes(label));
       const clues = {
@@ -73,8 +73,7 @@ function toConnections({ nodes, connections }: Chart): readonly ImportedConnecti
     .filter(({ source, target }) => source !== target && nodes.has(source) && nodes.has(target))
     .map(({ label, ...connection }) => {
       const ends = `${connection.source} -> ${connection.target}`;
-      const count = (counts.get(ends) ?? 0) + 1;
-      counts.set(ends, count);
+      const count = addTo(counts, ends, 1);
       return {
         ...connection,
         key: count === 1 ? ends : `${ends} #${count}`,

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { matchRow, type PatternTable } from "../workloads/collections.ts";
+import { matchRow, type PatternTable } from "../../import/collections.ts";
 
 /** The products that each image runs, if they aren't the default for their component type. */
 const imagesByProduct: PatternTable = [

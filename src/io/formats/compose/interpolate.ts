@@ -1,4 +1,5 @@
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
+import { createLineCounter } from "#src/io/import/line-counter.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import type { Variable } from "../workloads/workload.ts";
 
@@ -70,16 +71,15 @@ export function parseEnvFile(
   const variables = new Map<string, Variable>();
   const scopes = outer === "raw" ? [] : [...outer, variables];
   const lookUp = (name: string): string | undefined => scopes.find((scope) => scope.has(name))?.get(name)?.text;
-  let [line, offset] = [1, 0];
-  budget.spend(0, text.length, { file: path, line });
+  const lineAt = createLineCounter(text);
+  budget.spend(0, text.length, { file: path, line: 1 });
   for (const { 1: name = "", 2: whole, 3: doubleQuoted, 4: singleQuoted, index } of text.matchAll(assignment)) {
-    for (; offset < index; offset += 1) if (text[offset] === "\n") line += 1;
     const literal = whole === undefined ? lookUp(name) : outer === "raw" ? whole : singleQuoted;
     const unescaped = doubleQuoted?.replace(/\\(["\\$])/g, (_, char: string) => (char === "$" ? "$$" : char));
     const template = unescaped ?? whole?.replace(/[ \t]#.*/, "").trim();
     if ((literal ?? template) === undefined) continue;
     const value = literal === undefined ? interpolate(template ?? "", lookUp) : { text: literal };
-    const at = known?.get(name)?.at ?? { file: path, line };
+    const at = known?.get(name)?.at ?? { file: path, line: lineAt(index) };
     budget.spend(1, value.text.length, at);
     variables.set(name, { name, ...value, at });
   }

@@ -2,9 +2,9 @@ import { getOrCreate, mapValues } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf, isRelativePath, joinPath } from "../../import/paths.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { parseYaml } from "../workloads/parse-yaml.ts";
 import { ReadBudget } from "../workloads/read-budget.ts";
-import { ReadError } from "../workloads/read-error.ts";
 import {
   fieldsAt,
   itemsAt,

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { prefer } from "#src/core/inference/find-missing-calls.ts";
-import { ascending, definedFields, indexById, onlyItem, unique } from "#src/core/util/collections.ts";
+import { addTo, ascending, definedFields, indexById, onlyItem, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type {
   ImportedComponent,
@@ -8,11 +8,12 @@ import type {
   ImportedGraph,
   ImportWarning,
 } from "#src/io/import/imported-graph.ts";
+import { indexBy } from "../../import/collections.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
 import { folderOf } from "../../import/paths.ts";
+import { catchReadError, ReadError } from "../../import/read-error.ts";
 import { buildGraph, checkWorkloadCount, type WorkloadGraph } from "../workloads/build-graph.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { isUnsetAddress } from "../workloads/find-addresses.ts";
-import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import type { AddressResolver, Backend, Workload } from "../workloads/workload.ts";
 import { addGroup, isActive } from "../workloads/workload.ts";
 import { collect, countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -43,7 +44,7 @@ function readProject(input: ReadInput): ImportedGraph {
     const message = missing
       ? "The Compose file has no services of its own, so import it with the files that it includes."
       : "The Compose file has no services.";
-    throw new ReadError(message, missing?.at ?? nodeAt(root, "services")?.at ?? { file: main.path, line: 1 });
+    throw new ReadError(message, missing?.at ?? nodeAt(root, "services")?.at ?? firstLineOf(main));
   }
   checkWorkloadCount(definitions.map(([, node]) => node));
   const services = definitions.map(
@@ -234,8 +235,7 @@ function addExported({ components, connections }: WorkloadGraph, root: YamlNode)
   const listed = itemsAt(root, "x-plimsoll", "connections").map((node): ImportedConnection => {
     const [source = "", target = ""] = ["from", "to"].map((key) => serviceKey(textAt(node, key) ?? ""));
     const pair = `${source}>${target}`;
-    const count = (counts.get(pair) ?? 0) + 1;
-    counts.set(pair, count);
+    const count = addTo(counts, pair, 1);
     return {
       key: count === 1 ? pair : `${pair}#${count}`,
       source,

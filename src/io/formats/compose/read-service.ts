@@ -2,6 +2,7 @@ import { definedFields, keyBy, minBy, sumBy, unique } from "#src/core/util/colle
 import { clamp } from "#src/core/util/numbers.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { publicAccess } from "../../import/evidence.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
 import { baseName } from "../../import/paths.ts";
 import { configFile } from "../../import/size-limits.ts";
 import { isInfrastructureImage } from "../workloads/classify-workload.ts";
@@ -146,7 +147,7 @@ function readConfigs(service: YamlNode, { root, loader }: Project, copies = ""):
     const paths = configFile.test(path) ? [path] : usualConfigs.map((name) => `${path}/${name}`);
     return unique(proxyConfigTargets.test(target) ? [path, ...paths] : paths)
       .flatMap((candidate) => loader.find(candidate, at) ?? [])
-      .map((file) => ({ text: file.text, at: { file: file.path, line: 1 } }));
+      .map((file) => ({ text: file.text, at: firstLineOf(file) }));
   };
   const mounted = itemsAt(service, "volumes").flatMap((volume) => {
     const [source = "", target = ""] = volume.text?.split(":") ?? [textAt(volume, "source"), textAt(volume, "target")];

@@ -1,6 +1,8 @@
 import type { SourceLocation } from "../../import/imported-graph.ts";
+import { createLineCounter } from "../../import/line-counter.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
-import { ChartError, checkDepth } from "../chart/chart.ts";
+import { checkDepth } from "../chart/chart.ts";
 
 export interface Segment {
   readonly text: string;
@@ -33,141 +35,117 @@ const keyText =
 const arrowText = /<-+>?|-+(?:\\\n *-*)?>|--+/y;
 const valueText = /(?:\\[\s\S]|\$\{[^}\n]*\}|[^\n;#{}\\]){1,5000}/y;
 
-/** Parses D2 source text. Throws a `ChartError` at the first syntax error. */
-export function parseD2(text: string, start: SourceLocation): readonly Statement[] {
-  return new Parser(text, start).statements(0);
-}
+/** Parses D2 source text. Throws a `ReadError` at the first syntax error. */
+export function parseD2(source: string, { file, line }: SourceLocation): readonly Statement[] {
+  const cursor = new Cursor(source);
+  const lineAt = createLineCounter(source);
+  const here = (): SourceLocation => ({ file, line: line - 1 + lineAt(cursor.offset) });
 
-class Parser {
-  readonly #cursor: Cursor;
-  #at: SourceLocation;
-
-  constructor(text: string, start: SourceLocation) {
-    this.#cursor = new Cursor(text);
-    this.#at = start;
-  }
-
-  statements(depth: number): readonly Statement[] {
-    const opening = this.#at;
+  function readStatements(depth: number): readonly Statement[] {
+    const opening = here();
     checkDepth(depth, opening);
     const statements: Statement[] = [];
     while (true) {
-      while (this.#take(/[\s;]+|#.*|"""[\s\S]*?"""/y) !== null);
-      if (this.#cursor.isAtEnd) {
-        if (depth > 0) throw new ChartError("This “{” has no closing brace.", opening);
+      while (take(/[\s;]+|#.*|"""[\s\S]*?"""/y) !== null);
+      if (cursor.isAtEnd) {
+        if (depth > 0) throw new ReadError("This “{” has no closing brace.", opening);
         return statements;
       }
-      if (this.#take(/\}/y) !== null) {
-        if (depth === 0) throw new ChartError("This “}” has no opening brace.", this.#at);
+      if (take(/\}/y) !== null) {
+        if (depth === 0) throw new ReadError("This “}” has no opening brace.", here());
         return statements;
       }
-      statements.push(this.#statement(depth));
+      statements.push(readStatement(depth));
     }
   }
 
-  #take(pattern: RegExp): string | null {
-    const found = this.#cursor.matchSticky(pattern)?.[0];
-    if (found !== undefined) this.#advance(found);
-    return found ?? null;
+  function take(pattern: RegExp): string | null {
+    return cursor.takeSticky(pattern)?.[0] ?? null;
   }
 
-  #advance(text: string): void {
-    this.#cursor.offset += text.length;
-    if (text.includes("\n")) this.#at = { file: this.#at.file, line: this.#at.line + text.split("\n").length - 1 };
+  /** Like `take`, but skips spaces first. */
+  function takeToken(pattern: RegExp): string | null {
+    take(/[ \t]+/y);
+    return take(pattern);
   }
 
-  /** Like `#take`, but skips spaces first. */
-  #token(pattern: RegExp): string | null {
-    this.#take(/[ \t]+/y);
-    return this.#take(pattern);
-  }
-
-  #statement(depth: number): Statement {
-    const at = this.#at;
-    if (this.#take(/\.\.\.(?=[@$])/y) !== null) return { at, paths: [], arrows: [], value: this.#value() };
-    const key = this.#key();
-    const value = this.#token(/:/y) === null ? undefined : this.#value();
-    const block = this.#token(/\{/y) === null ? undefined : this.statements(depth + 1);
-    if (this.#token(/(?=[\n;#}]|$)/y) === null)
-      throw new ChartError(
-        "This line has unexpected text. Put quotes around a name with special characters.",
-        this.#at,
-      );
+  function readStatement(depth: number): Statement {
+    const at = here();
+    if (take(/\.\.\.(?=[@$])/y) !== null) return { at, paths: [], arrows: [], value: readValue() };
+    const key = readKey();
+    const value = takeToken(/:/y) === null ? undefined : readValue();
+    const block = takeToken(/\{/y) === null ? undefined : readStatements(depth + 1);
+    if (takeToken(/(?=[\n;#}]|$)/y) === null)
+      throw new ReadError("This line has unexpected text. Put quotes around a name with special characters.", here());
     return { at, ...key, value, block };
   }
 
-  #key(): Pick<Statement, "paths" | "arrows" | "reference"> {
-    const first = this.#path();
-    if (this.#token(/\(/y) === null) return this.#chain(first);
-    const chain = this.#chain(this.#path());
-    const index = /\d+/.exec(this.#token(/\)(?:\[[^\]\n]*\])?\.?/y) ?? "")?.[0];
+  function readKey(): Pick<Statement, "paths" | "arrows" | "reference"> {
+    const first = readPath();
+    if (takeToken(/\(/y) === null) return readChain(first);
+    const chain = readChain(readPath());
+    const index = /\d+/.exec(takeToken(/\)(?:\[[^\]\n]*\])?\.?/y) ?? "")?.[0];
     return {
       ...chain,
-      reference: { scope: first, index: index === undefined ? null : Number(index), field: this.#path() },
+      reference: { scope: first, index: index === undefined ? null : Number(index), field: readPath() },
     };
   }
 
-  #chain(first: Path): Pick<Statement, "paths" | "arrows"> {
+  function readChain(first: Path): Pick<Statement, "paths" | "arrows"> {
     const [paths, arrows]: [Path[], string[]] = [[first], []];
-    for (let arrow = this.#token(arrowText); arrow !== null; arrow = this.#token(arrowText)) {
+    for (let arrow = takeToken(arrowText); arrow !== null; arrow = takeToken(arrowText)) {
       arrows.push(arrow);
-      paths.push(this.#path());
+      paths.push(readPath());
     }
     if (paths.some((path) => path.length === 0))
-      throw new ChartError(
-        arrows.length > 0 ? "This connection is missing one end." : "This line has no name.",
-        this.#at,
-      );
+      throw new ReadError(arrows.length > 0 ? "This connection is missing one end." : "This line has no name.", here());
     return { paths, arrows };
   }
 
-  #path(): Path {
+  function readPath(): Path {
     const segments: Segment[] = [];
     do {
-      const quoted = this.#quoted();
-      const text = quoted?.text ?? this.#take(keyText)?.trim();
+      const quoted = readQuoted();
+      const text = quoted?.text ?? take(keyText)?.trim();
       if (text === undefined) break;
-      checkDepth(segments.push({ text: quoted ? text : decodeEscapes(text), isQuoted: quoted !== null }), this.#at);
-    } while (this.#token(/\./y) !== null);
+      checkDepth(segments.push({ text: quoted ? text : decodeEscapes(text), isQuoted: quoted !== null }), here());
+    } while (takeToken(/\./y) !== null);
     return segments;
   }
 
-  #quoted(): Value | null {
-    const quote = this.#token(/["']/y);
+  function readQuoted(): Value | null {
+    const quote = takeToken(/["']/y);
     if (quote === null) return null;
-    const text = this.#take(quote === '"' ? /(?:\\[\s\S]|[^"\\\n]){0,5000}"/y : /(?:''|[^'\n]){0,5000}'/y)?.slice(
-      0,
-      -1,
-    );
-    if (text === undefined) throw new ChartError("This quoted text has no closing quote.", this.#at);
+    const text = take(quote === '"' ? /(?:\\[\s\S]|[^"\\\n]){0,5000}"/y : /(?:''|[^'\n]){0,5000}'/y)?.slice(0, -1);
+    if (text === undefined) throw new ReadError("This quoted text has no closing quote.", here());
     return quote === '"'
       ? { text: decodeEscapes(text), type: "quoted" }
       : { text: text.replaceAll("''", "'"), type: "literal" };
   }
 
-  #value(): Value | undefined {
-    const quoted = this.#quoted();
+  function readValue(): Value | undefined {
+    const quoted = readQuoted();
     if (quoted !== null) return quoted;
-    if (this.#take(/@/y) !== null)
-      return { text: (this.#quoted()?.text ?? this.#take(valueText) ?? "").trim(), type: "import" };
-    const list = this.#take(/\[[^\]]{0,5000}\](?=[ \t]*(?:[\n;#}]|$))/y);
+    if (take(/@/y) !== null) return { text: (readQuoted()?.text ?? take(valueText) ?? "").trim(), type: "import" };
+    const list = take(/\[[^\]]{0,5000}\](?=[ \t]*(?:[\n;#}]|$))/y);
     if (list !== null) return { text: list.slice(1, -1).replaceAll("\n", ";").replace(/["']/g, ""), type: "plain" };
-    const fence = this.#take(/\|[^\s\p{L}\p{N}_]{0,9}/uy);
-    if (fence !== null) return this.#blockString(fence);
-    const text = this.#take(valueText)?.trim();
+    const fence = take(/\|[^\s\p{L}\p{N}_]{0,9}/uy);
+    if (fence !== null) return readBlockString(fence);
+    const text = take(valueText)?.trim();
     return text ? { text: decodeEscapes(text), type: "plain" } : undefined;
   }
 
   /** A block string opens with a pipe, optional symbols, and a language, and closes with the symbols and a pipe. */
-  #blockString(fence: string): Value {
+  function readBlockString(fence: string): Value {
     const closing = `${fence.slice(1)}|`;
-    const { text, offset } = this.#cursor;
-    const end = text.indexOf(closing, offset);
-    if (end === -1) throw new ChartError(`This block string has no closing “${closing}”.`, this.#at);
-    const content = text.slice(offset, end);
-    this.#advance(content + closing);
+    const end = source.indexOf(closing, cursor.offset);
+    if (end === -1) throw new ReadError(`This block string has no closing “${closing}”.`, here());
+    const content = source.slice(cursor.offset, end);
+    cursor.offset = end + closing.length;
     return { text: content.replace(/^\w*/, "").replace(/^[ \t]*(?:#{1,6}|[-*]) /gm, ""), type: "markdown" };
   }
+
+  return readStatements(0);
 }
 
 function decodeEscapes(text: string): string {

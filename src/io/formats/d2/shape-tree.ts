@@ -1,5 +1,6 @@
 import type { SourceLocation } from "../../import/imported-graph.ts";
-import { ChartError, checkCount, checkDepth } from "../chart/chart.ts";
+import { ReadError } from "../../import/read-error.ts";
+import { checkCount, checkDepth } from "../chart/chart.ts";
 import type { Path, Segment, Statement, Value } from "./parse.ts";
 
 /** Attribute values by their dotted keyword, such as "style.stroke-dash". */
@@ -69,8 +70,7 @@ export class ShapeTree {
 
   #spend(steps: number, at: SourceLocation): void {
     this.#context.stepsLeft -= steps;
-    if (this.#context.stepsLeft < 0)
-      throw new ChartError("The diagram's imports, globs, or steps expand too much.", at);
+    if (this.#context.stepsLeft < 0) throw new ReadError("The diagram's imports, globs, or steps expand too much.", at);
   }
 
   #run(statements: readonly Statement[], scope: Shape, depth: number): void {

@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { addTo, ascending } from "#src/core/util/collections.ts";
+import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { distanceToBox, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
@@ -21,10 +21,14 @@ export function attachCaptions(visuals: readonly Visual[]): void {
   const hasText = reachableFrom(labeled, ({ parent }) => parent && [parent]);
   const blanks = visuals.filter((visual) => isDrawn(visual, "component") && !hasText.has(visual));
   const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
-  const topTexts = new Map<Visual | undefined, number>();
-  for (const { parent } of visuals.filter((one) => one.role === "text" && isAtTop(one))) addTo(topTexts, parent, 1);
+  const topTexts = groupBy(
+    visuals.filter((one) => one.role === "text" && isAtTop(one)),
+    ({ parent }) => parent,
+  );
   const texts = visuals.filter((visual) => isDrawn(visual, "text") && hasShapes.has(visual.parent));
-  attachClosest(texts, blanks, reach, (text, blank) => canCaption(text, blank, topTexts.get(text.parent) === 1));
+  attachClosest(texts, blanks, reach, (text, blank) =>
+    canCaption(text, blank, topTexts.get(text.parent)?.length === 1),
+  );
 }
 
 /** Names the connected shapes and frames that still have no label or known icon after texts that have no other use. */

@@ -51,11 +51,6 @@ export interface Drawing {
   readonly lines: readonly Line[];
 }
 
-export interface ParseFailure {
-  readonly message: string;
-  readonly line: number;
-}
-
 /** The most shapes and lines in one file. */
 export const maxElements = 2 * (limits.nodes + limits.edges);
 

@@ -1,3 +1,6 @@
+import type { PatternTable } from "../../import/collections.ts";
+import { matchRow } from "../../import/collections.ts";
+
 /**
  * Icon IDs that the name table doesn't know or would misread, by the words to look up instead. Every other ID is looked
  * up as it is. An ID can be limited to one icon set by a prefix.
@@ -72,12 +75,12 @@ const wordsById: ReadonlyMap<string, string> = new Map(
   Object.entries(idsByWords).flatMap(([words, ids]) => ids.split(/,\s*/).map((id) => [id, words] as const)),
 );
 
-const iconSets: readonly (readonly [prefix: string, pattern: RegExp])[] = [
-  ["aws", /^mxgraph\.aws/],
-  ["azure", /azure|mscae/],
-  ["gcp", /gcp/],
-  ["ios", /^mxgraph\.ios/],
-  ["k8s", /kubernetes/],
+const iconSets: PatternTable = [
+  [/^mxgraph\.aws/, "aws"],
+  [/azure|mscae/, "azure"],
+  [/gcp/, "gcp"],
+  [/^mxgraph\.ios/, "ios"],
+  [/kubernetes/, "k8s"],
 ];
 
 /** Sets of geometric shapes, whose IDs say nothing about a component. */
@@ -97,7 +100,7 @@ export function findIconWords(style: ReadonlyMap<string, string>): string | unde
     .toLowerCase()
     .replace(/^group |(?: (?:\d+x\d+|\d|icon|logo|tag|feature|alt\d?|blue|white|black))+$/g, "")
     .replace(/^(cylinder|person)\d\w?$/, "$1");
-  const prefix = iconSets.find(([, pattern]) => pattern.test(image ?? shape))?.[0];
+  const prefix = matchRow(iconSets, image ?? shape);
   const words = wordsById.get(`${prefix}:${id}`) ?? wordsById.get(id);
   if (words !== undefined || /^(?:cloud|lock)$|arrow|edge(?: double)?$/.test(id)) return words;
   if (plainSets.test(source)) return id === "database" ? id : undefined;

@@ -2,12 +2,12 @@ import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
 import { Inflate } from "fflate";
 import { limits } from "#src/core/design/limits.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
+import { errorOnLine } from "../../import/read-error.ts";
 import { decompress } from "../../png-design.ts";
-import { maxElements, type ParseFailure } from "../drawing/drawing.ts";
+import { maxElements } from "../drawing/drawing.ts";
 
 export interface Page {
   readonly name: string;
@@ -22,8 +22,8 @@ export const childrenOf = (element: XmlElement | undefined, name?: string): read
     (child): child is XmlElement => child instanceof XmlElement && (name === undefined || child.name === name),
   ) ?? [];
 
-/** Parses every page of a draw.io file. The size limits apply to all pages together, after decompression. */
-export function parsePages(text: string): Result<readonly Page[], ParseFailure> {
+/** Parses every page, or throws a `ReadError`. The size limits apply to all pages together, after decompression. */
+export function parsePages(text: string): readonly Page[] {
   const embedded = findEmbeddedXml(text);
   const budget = { chars: Number(limits.textLength), tags: maxTags, cells: maxElements };
   const xml = withoutImages(embedded?.xml ?? text);
@@ -31,20 +31,23 @@ export function parsePages(text: string): Result<readonly Page[], ParseFailure> 
   const indent = xml.search(/\S/);
   const lineOf = (element: XmlElement) => embedded?.line ?? countLines(indent + element.start);
   const file = parse(xml, budget, embedded?.line);
-  if (!file.ok) return file;
+
   const pages: Page[] = [];
-  for (const diagram of file.value.name === "mxGraphModel" ? [undefined] : childrenOf(file.value, "diagram")) {
-    const name = diagram?.attributes["name"]?.slice(0, limits.labelLength) || `Page ${pages.length + 1}`;
-    const line = lineOf(diagram ?? file.value);
-    const [plain] = diagram === undefined ? [file.value] : childrenOf(diagram, "mxGraphModel");
-    const model = plain === undefined ? inflate(diagram?.text ?? "", budget, line) : succeed(plain);
-    if (!model.ok) return model;
-    const elements = childrenOf(childrenOf(model.value, "root")[0]);
+  const diagrams = file?.name === "mxGraphModel" ? [file] : childrenOf(file, "diagram");
+  for (const diagram of diagrams) {
+    const isBare = diagram === file;
+    const name = (!isBare && diagram.attributes["name"]?.slice(0, limits.labelLength)) || `Page ${pages.length + 1}`;
+    const line = lineOf(diagram);
+    const [plain] = isBare ? [diagram] : childrenOf(diagram, "mxGraphModel");
+    const model = plain ?? inflate(diagram.text, budget, line);
+
+    const elements = childrenOf(childrenOf(model, "root")[0]);
     budget.cells -= elements.length + 1;
-    if (budget.cells < 0) return fail({ message: tooLargeMessage, line });
+    if (budget.cells < 0) throw errorOnLine(tooLargeMessage, line);
     pages.push({ name, cells: elements.map((element) => ({ element, line: plain ? lineOf(element) : line })) });
   }
-  return pages.length > 0 ? succeed(pages) : fail({ message: "The file contains no draw.io diagram.", line: 1 });
+  if (pages.length === 0) throw errorOnLine("The file contains no draw.io diagram.");
+  return pages;
 }
 
 const tooLargeMessage = "The diagram is too large to import, so export the page that you need as its own file.";
@@ -73,16 +76,12 @@ function decodePercents(text: string): string {
 const withoutImages = (xml: string): string =>
   xml.replace(/image=data:image\/[a-z+]+,[\w+/=%]{200}[\w+/=%]*/g, "image=data:");
 
-function inflate(
-  base64: string,
-  budget: { chars: number; tags: number },
-  line: number,
-): Result<XmlElement | undefined, ParseFailure> {
+function inflate(base64: string, budget: { chars: number; tags: number }, line: number): XmlElement | undefined {
   const content = base64.trim();
-  if (content === "") return succeed(undefined);
+  if (content === "") return undefined;
   if (content.startsWith("<")) return parse(content, budget, line);
   const bytes = decompress(fromBase64(content.replace(/\s+/g, "")) ?? new Uint8Array(), budget.chars, Inflate);
-  if (bytes === null) return fail({ message: "A compressed page is corrupt or expands to more than 20 MB.", line });
+  if (bytes === null) throw errorOnLine("A compressed page is corrupt or expands to more than 20 MB.", line);
   budget.chars -= bytes.length;
   return parse(withoutImages(decodePercents(new TextDecoder().decode(bytes))), budget, line);
 }
@@ -94,20 +93,18 @@ function countOf(char: string, text: string): number {
 }
 
 /** @param line the line to report if the XML is embedded in the file, so that its own lines mean nothing */
-function parse(xml: string, budget: { tags: number }, line: number | undefined): Result<XmlElement, ParseFailure> {
+function parse(xml: string, budget: { tags: number }, line: number | undefined): XmlElement | undefined {
   // An export's embedded JSON escapes every quotation mark, and the design's own limits bound that.
   const entityCost = xml.includes(" plimsoll=") ? 0.1 : 0.5;
   budget.tags -= countOf("<", xml) + entityCost * countOf("&", xml);
-  if (budget.tags < 0) return fail({ message: tooLargeMessage, line: line ?? 1 });
+  if (budget.tags < 0) throw errorOnLine(tooLargeMessage, line);
   try {
-    const { root } = parseXml(xml.trimStart(), { includeOffsets: true, ignoreUndefinedEntities: true });
-    return root === null ? fail({ message: "The file contains no draw.io diagram.", line: 1 }) : succeed(root);
+    return parseXml(xml.trimStart(), { includeOffsets: true, ignoreUndefinedEntities: true }).root ?? undefined;
   } catch (error) {
-    if (!(error instanceof XmlError))
-      return fail({ message: "The draw.io XML is nested too deeply.", line: line ?? 1 });
+    if (!(error instanceof XmlError)) throw errorOnLine("The draw.io XML is nested too deeply.", line);
     // The rest of the parser's message quotes the file.
     const cause = error.message.split(/ \(line |: | for element /, 1)[0]?.slice(0, 80) ?? "";
     const message = `The draw.io XML is invalid: ${cause.charAt(0).toLowerCase()}${cause.slice(1)}.`;
-    return fail({ message, line: line ?? error.line + createLineCounter(xml)(xml.search(/\S/)) - 1 });
+    throw errorOnLine(message, line ?? error.line + createLineCounter(xml)(xml.search(/\S/)) - 1);
   }
 }

@@ -1,9 +1,9 @@
 import type { XmlElement } from "@rgrove/parse-xml";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { centerOf } from "#src/core/design/geometry/box.ts";
+import { centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { groupBy, keyBy, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { asRecord, tryParseJson } from "../../import/json-source.ts";
 import { type Drawing, type Line, type LineEnd, type Shape, toCoordinate } from "../drawing/drawing.ts";
@@ -41,11 +41,8 @@ const maxPlaceholders = 20;
 
 /** Converts the cells of a page to shapes and lines in absolute coordinates. */
 export function readDrawing({ cells: elements }: Page): DrawioDrawing {
-  const byKey = new Map<string, Cell>();
-  for (const [index, { element, line }] of elements.entries()) {
-    const cell = parseCell(element, line, index);
-    byKey.set(cell.key, cell);
-  }
+  const cells = elements.map(({ element, line }, index) => parseCell(element, line, index));
+  const byKey = keyBy(cells, ({ key }) => key);
   const placements = placeCells(byKey);
   const visible = [...byKey.values()].filter((cell) => !placements.get(cell)?.isHidden || cell.record !== undefined);
   const placementOf = (key: string | undefined) => placements.get(byKey.get(key ?? ""));
@@ -59,7 +56,7 @@ export function readDrawing({ cells: elements }: Page): DrawioDrawing {
       (cell) => cell.isEdge && [cell.source, cell.target].every((key) => !placementOf(key)?.isHidden || cell.record),
     )
     .map((cell): Line => {
-      const origin = placementOf(cell.parent)?.box ?? { x: 0, y: 0 };
+      const origin = placementOf(cell.parent)?.box ?? zeroPoint;
       const pointOf = ({ attributes }: XmlElement): Position => ({
         x: origin.x + toCoordinate(attributes["x"]),
         y: origin.y + toCoordinate(attributes["y"]),

@@ -1,5 +1,7 @@
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { asRecord } from "../../import/json-source.ts";
+import { catchReadError } from "../../import/read-error.ts";
 import { titleFromFileName } from "../../text-syntax/open-text.ts";
 import type { FormatReader } from "../format-reader.ts";
 import { importCanvas, isExport } from "../import-canvas.ts";
@@ -11,8 +13,7 @@ export const reader: FormatReader = {
   readText(fileName, text, kinds) {
     // The data isn't visible in the text of a compressed page.
     if (!text.includes("plimsoll") && /mxGraphModel/.test(text)) return null;
-    const parsed = parsePages(text);
-    const pages = parsed.ok ? parsed.value : [];
+    const pages = valueOrNull(catchReadError(() => parsePages(text))) ?? [];
     const exported = pages.filter(({ cells }) => cells.some(({ element }) => "plimsoll" in element.attributes));
     // Users can reorder the pages, and only one has data in its root.
     const page = exported.find(({ cells }) => cells[0]?.element.attributes["plimsoll"]) ?? exported[0];

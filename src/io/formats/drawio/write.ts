@@ -2,6 +2,7 @@ import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
 import { allDiagrams } from "../../all-diagrams.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
@@ -61,8 +62,7 @@ export function writeDrawio({ design, report, diagrams = allDiagrams(design) }: 
 /** The first page's root has the data to import. A view's shapes are only a part of the design, so it has all of it. */
 function writePage(input: ExportInput, index: number): string {
   const { shown, views, name } = input.design;
-  const { shapes, arrows, rest } = buildExportCanvas(input);
-  const boxes = new Map(shapes.map(({ key, box }) => [key, box]));
+  const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
   const title = views.size > 0 ? diagramName(input.design) : name;
   const source = shown ? { design: designToValue(shown.main) } : rest;
   return [
@@ -78,7 +78,7 @@ function writePage(input: ExportInput, index: number): string {
 function writeShape(shape: ExportShape, boxes: ReadonlyMap<string, Box>): string {
   const { key, label, description, form, parent = "1", box, record } = shape;
   const { width, height } = box;
-  const origin = boxes.get(parent) ?? { x: 0, y: 0 };
+  const origin = boxes.get(parent) ?? zeroPoint;
   const geometry = `<mxGeometry x="${box.x - origin.x}" y="${box.y - origin.y}" width="${width}" height="${height}" as="geometry"/>`;
   const isMarkdown = form === "note" || form === "text";
   const style =

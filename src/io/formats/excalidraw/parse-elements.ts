@@ -4,18 +4,19 @@ import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { keyBy } from "#src/core/util/collections.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import {
   asList,
   asRecord,
   asRecords,
   asString,
+  asText,
   describeJsonError,
   indexLines,
   type JsonRecord,
   tryParseJson,
 } from "../../import/json-source.ts";
-import { maxElements, type ParseFailure, toCoordinate } from "../drawing/drawing.ts";
+import { errorOnLine } from "../../import/read-error.ts";
+import { maxElements, toCoordinate } from "../drawing/drawing.ts";
 import { rotate } from "../drawing/geometry.ts";
 import { decodeScene } from "./decode-scene.ts";
 
@@ -38,26 +39,26 @@ export interface Element {
 const maxPoints = 24;
 const maxGroups = 32;
 
-/** Returns the elements of a scene, without the deleted ones. */
-export function parseElements(text: string): Result<readonly Element[], ParseFailure> {
+/** Returns the elements of a scene, without the deleted ones, or throws a `ReadError`. */
+export function parseElements(text: string): readonly Element[] {
   const isImage = /^\s*</.test(text);
   const json = isImage ? decodeScene(fromBase64(payloadOf(text)) ?? new Uint8Array()) : text;
   const scene = tryParseJson(json ?? "");
   if (scene === undefined) {
-    return isImage
-      ? fail({ message: "The Excalidraw scene in the image is corrupt or expands to more than 20 MB.", line: 1 })
-      : fail(describeJsonError(text));
+    if (isImage) throw errorOnLine("The Excalidraw scene in the image is corrupt or expands to more than 20 MB.");
+    const { message, line } = describeJsonError(text);
+    throw errorOnLine(message, line);
   }
   const { elements } = asRecord(scene);
-  if (!Array.isArray(elements)) return fail({ message: 'The Excalidraw file has no "elements" list.', line: 1 });
+  if (!Array.isArray(elements)) throw errorOnLine('The Excalidraw file has no "elements" list.');
   const all = asRecords(elements).filter(({ isDeleted }) => isDeleted !== true);
   if (all.length > maxElements)
-    return fail({ message: `The diagram has ${all.length} elements, but the limit is ${maxElements}.`, line: 1 });
+    throw errorOnLine(`The diagram has ${all.length} elements, but the limit is ${maxElements}.`);
 
   // An entry in `boundElements` has an ID too, but at most a type follows it.
   const lines = indexLines({ path: "", text }, /"id"\s*:\s*"([^"]{0,100})"(?!\s*(?:,\s*"type"\s*:\s*"\w+"\s*)?\})/g);
   const parsed = all.map((fields, index) => parseElement(fields, index, lines.get(asString(fields["id"]))?.line ?? 1));
-  return succeed([...keyBy(parsed, (element) => element.key).values()]);
+  return [...keyBy(parsed, (element) => element.key).values()];
 }
 
 function payloadOf(svg: string): string {
@@ -88,7 +89,7 @@ function parseElement(fields: JsonRecord, index: number, line: number): Element 
   const box = isPath ? boundingBoxOf(unrotated.map(pointBox)) : { x, y, width, height };
   // Scenes that a program generates use `label`, `start`, and `end` instead of bound elements.
   const keyOf = (binding: unknown, skeleton: unknown) =>
-    asString(asRecord(binding)["elementId"] ?? asRecord(skeleton)["id"]) || undefined;
+    asText(asRecord(binding)["elementId"] ?? asRecord(skeleton)["id"]);
   return {
     key: asString(id) || `#${index}`,
     line,

@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { appendTo, ascending, keyBy, maxOf } from "#src/core/util/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { chosenStyle } from "../drawing/drawn-style.ts";
@@ -108,8 +109,7 @@ function isPolygon({ type, points, box }: Element): boolean {
 
 /** Returns the pieces of each outermost group that is one icon, by the group's key. */
 function findIcons(elements: readonly Element[]): ReadonlyMap<string, readonly Element[]> {
-  const groups = new Map<string, Element[]>();
-  for (const element of elements) for (const id of element.groups) appendTo(groups, id, element);
+  const groups = indexBy(elements, (element) => element.groups);
   const iconGroups = new Set([...groups].filter(([, pieces]) => isIcon(pieces)).map(([id]) => id));
   const icons = new Map<string, Element[]>();
   for (const element of elements) {

@@ -1,3 +1,5 @@
+import { valueOrNull } from "#src/core/util/result.ts";
+import { catchReadError } from "../../import/read-error.ts";
 import { titleFromFileName } from "../../text-syntax/open-text.ts";
 import type { FormatReader } from "../format-reader.ts";
 import { importCanvas, isExport } from "../import-canvas.ts";
@@ -7,14 +9,13 @@ import { customDataOf, readDrawing } from "./read-drawing.ts";
 /** Restores the design from a file that Plimsoll exported. A broken file is left to `readGraph`, which explains it. */
 export const reader: FormatReader = {
   readText(fileName, text, kinds) {
-    const parsed = text.includes('"plimsoll"') || /^\s*</.test(text) ? parseElements(text) : null;
-    if (!parsed?.ok) return null;
-    const rest = parsed.value
-      .map((element) => customDataOf(element)["plimsollFile"])
-      .find((file) => file !== undefined);
-    const drawing = { ...readDrawing(parsed.value), rest };
+    const mayBeExport = text.includes('"plimsoll"') || /^\s*</.test(text);
+    const elements = mayBeExport && valueOrNull(catchReadError(() => parseElements(text)));
+    if (!elements) return null;
+    const rest = elements.map((element) => customDataOf(element)["plimsollFile"]).find((file) => file !== undefined);
+    const drawing = { ...readDrawing(elements), rest };
     if (!isExport(drawing)) return null;
-    const hasArtwork = parsed.value.some(({ type }) => ["image", "freedraw", "line"].includes(type));
+    const hasArtwork = elements.some(({ type }) => ["image", "freedraw", "line"].includes(type));
     const warnings = [
       ...(hasArtwork
         ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."]

@@ -5,8 +5,8 @@ import { parseElements } from "./parse-elements.ts";
 import { writeExcalidraw } from "./write.ts";
 
 const design = await templateDesign("three-tier-vpc");
-const parsed = parseElements(writeExcalidraw({ design, report: null }));
-const elements = parsed.ok ? parsed.value : [];
+const elements = parseElements(writeExcalidraw({ design, report: null }));
+
 const byKey = new Map(elements.map((element) => [element.key, element]));
 
 test("an outermost zone is a frame that contains its members, and nothing is grouped", () => {

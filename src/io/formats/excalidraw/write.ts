@@ -1,5 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, containsBox } from "#src/core/design/geometry/box.ts";
+import { type Box, containsBox, pointBox, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
@@ -25,8 +25,7 @@ const monospace = { family: 8, charWidth: 0.6 } as const;
  * Frames can't be nested or styled, so only plain outermost zones become frames, and the others become outlines.
  */
 export function writeExcalidraw(input: ExportInput): string {
-  const { shapes, arrows, rest } = buildExportCanvas(input);
-  const boxes = new Map(shapes.map(({ key, box }) => [key, box]));
+  const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
   const bound = new Map(shapes.map(({ key }): [string, object[]] => [key, []]));
   for (const { key, source, target } of arrows)
     for (const end of new Set([source, target])) bound.get(end)?.push({ id: key, type: "arrow" });
@@ -44,7 +43,7 @@ export function writeExcalidraw(input: ExportInput): string {
   for (const shape of shapes.filter((each) => !isFrame(each)))
     add(shape.box, buildShapeElements(shape, bound.get(shape.key) ?? [], fileDataOf(shape)));
   for (const arrow of arrows) {
-    const bounds = boundingBoxOf(arrow.points.map((point) => ({ ...point, width: 0, height: 0 })));
+    const bounds = boundingBoxOf(arrow.points.map(pointBox));
     add(bounds, buildArrowElements(arrow, bounds, boxes));
   }
   const elements = [
@@ -88,7 +87,7 @@ function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileD
 
 function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: ReadonlyMap<string, Box>): readonly object[] {
   const { key, style, record, source, target, strokeStyle, points } = arrow;
-  const [start = { x: 0, y: 0 }] = points;
+  const [start = zeroPoint] = points;
   // Excalidraw unbinds an elbow arrow that has no `fixedPoint`.
   const bindingOf = (elementId: string, point: Position): JsonRecord | null => {
     const box = boxes.get(elementId);

@@ -1,6 +1,6 @@
 import { appendTo, getOrCreate, mapValues } from "#src/core/util/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { callFunction, toCondition } from "./functions.ts";
 import { arithmetic } from "./numbers.ts";
 import { type Block, type Expression, type Loop, parseTemplate } from "./parse-hcl.ts";

@@ -1,9 +1,10 @@
+import { firstLineOf } from "#src/io/import/graph-reader.ts";
 import { addWarning, type ImportedComponent, type ImportWarning, type KeyMove } from "#src/io/import/imported-graph.ts";
 import { joinPath } from "#src/io/import/paths.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import type { Instance } from "../terraform/read-resources.ts";
 import { providerRegion, withoutIndexes } from "../terraform/resource.ts";
 import { findResourceType } from "../terraform/resource-types.ts";
-import { ReadError } from "../workloads/read-error.ts";
 import { argsOf, Evaluator, iterate, variableTypes, withIterator } from "./evaluator.ts";
 import { callFunction } from "./functions.ts";
 import { type Block, type Expression, parseHcl } from "./parse-hcl.ts";
@@ -79,81 +80,55 @@ function addressOf(expression: Expression | undefined): string {
   return isFullName && !isType ? `${base}[${JSON.stringify(key)}]` : `${base}.${key}`;
 }
 
-/** The resources of an environment. A reference in their values is an index into `instances`. */
-export class Expansion {
-  readonly instances: Instance[] = [];
-  readonly missingInputs = new Set<string>();
-  readonly moves: KeyMove[] = [];
-  readonly skippedModules = new Map<string, ImportedComponent>();
-  readonly warnings: ImportWarning[] = [];
-  private readonly project: Project;
-  private readonly evaluator: Evaluator;
+/** Returns the resources of an environment. A reference in their values is an index into `instances`. */
+export function expandEnvironment(project: Project, environment: Environment) {
+  const instances: Instance[] = [];
+  const missingInputs = new Set<string>();
+  const moves: KeyMove[] = [];
+  const skippedModules = new Map<string, ImportedComponent>();
+  const warnings: ImportWarning[] = [];
+  const evaluator = new Evaluator((path) => project.findFile(environment.folder, path));
   /** Work is deferred, so that only values that need each other form a cycle. */
-  private readonly pending: (() => unknown)[] = [];
-
-  constructor(project: Project, { folder, variableFiles }: Environment) {
-    this.project = project;
-    this.evaluator = new Evaluator((path) => project.findFile(folder, path));
-    const inputs: Fields = new Map(
-      variableFiles.flatMap((file) => {
-        const values = file.path.endsWith(".json")
-          ? callFunction("jsondecode", [file.text.replace(placeholder, "$1")])
-          : this.evaluator.fieldsOf(parseHcl(file), () => invalid, true);
-        if (values instanceof Map) return [...values];
-        throw new ReadError("The variable file isn't a valid JSON object.", { file: file.path, line: 1 });
-      }),
-    );
-    this.addModule(folder, {
-      address: "",
-      path: ".",
-      callers: [],
-      gaps: new Map(),
-      inputOf: (name) => inputs.get(name),
-      regionOf: (provider) =>
-        /^aws|^google/.test(provider) ? unknown(`Provider ${provider.slice(0, 100)} has no known region`) : null,
-    });
-    for (const task of this.pending) task();
-  }
+  const pending: (() => unknown)[] = [];
 
   /** Returns the module's outputs. */
-  private addModule(folder: string, outer: Call): Lookup {
-    const module = this.project.moduleAt(folder);
+  function addModule(folder: string, outer: Call): Lookup {
+    const module = project.moduleAt(folder);
     const regionOf = memoize((provider) => {
       const attributes = module.get(`provider.${provider}`)?.attributes;
       return (
-        this.evaluator.evaluate(attributes?.get("region") ?? attributes?.get("zone"), scope) ?? outer.regionOf(provider)
+        evaluator.evaluate(attributes?.get("region") ?? attributes?.get("zone"), scope) ?? outer.regionOf(provider)
       );
     });
     const call: Call = { ...outer, regionOf };
-    this.evaluator.spend(module.size);
+    evaluator.spend(module.size);
     const resolve = memoize((address) => {
       const block = module.get(address);
       const name = address.slice(address.indexOf(".") + 1);
       if (block === undefined) {
         if (/^(?:resource\.[a-z]+_|module\.)/.test(address))
-          addWarning(this.warnings, {
+          addWarning(warnings, {
             message: "The source refers to blocks that it doesn't declare. Import its whole folder.",
           });
         // Using a module as a whole looks up its "id", which it needn't have.
-        if (address !== "output.id") this.missingInputs.add("other .tf files");
+        if (address !== "output.id") missingInputs.add("other .tf files");
         return unknown(`${address.replace(/^(var|local)\w+/, "$1").slice(0, 100)} isn't declared`);
       }
-      const read = (attribute: string): Value => this.evaluator.evaluate(block.attributes.get(attribute), scope);
+      const read = (attribute: string): Value => evaluator.evaluate(block.attributes.get(attribute), scope);
       if (block.type === "locals") return read(name);
-      if (block.type === "module")
-        return this.repeat(block, scope, call, (each) => this.callModule(block, folder, call, each));
+      if (block.type === "module") return repeat(block, scope, call, (each) => callModule(block, folder, call, each));
       if (!/^(?:variable|output)$/.test(block.type))
-        return this.repeat(block, scope, call, (each) => this.addResource(block, call, each));
+        return repeat(block, scope, call, (each) => addResource(block, call, each));
       const label = `${block.type === "output" ? "Output " : "var."}${name.slice(0, 100)}`;
       let value = block.type === "output" ? read("value") : call.inputOf(name);
       if (value === undefined || (value === null && read("nullable") === false))
         value = block.attributes.has("default") ? read("default") : unknown(`${label} has no value`);
-      if (value === unknown(`${label} has no value`)) this.missingInputs.add(label);
-      this.evaluator.charge(value);
+      if (value === unknown(`${label} has no value`)) missingInputs.add(label);
+      evaluator.charge(value);
       // A sensitive value is dropped here, so nothing that's computed from it can contain it.
       if (value !== null && (isTrue(read("sensitive")) || isTrue(read("ephemeral"))))
         return unknown(`${label} is sensitive`) + marksOf(value);
-      return this.evaluator.convert(value, block.attributes.get("type"));
+      return evaluator.convert(value, block.attributes.get("type"));
     });
     const within =
       (prefix: string): Lookup =>
@@ -174,15 +149,15 @@ export class Expansion {
     );
     const scope: Lookup = (name) => roots.get(name) ?? (name.includes("_") ? within(`resource.${name}`) : invalid);
     for (const [address, { type, attributes }] of module) {
-      if (/^(?:resource|data|module)$/.test(type)) this.pending.push(() => resolve(address));
+      if (/^(?:resource|data|module)$/.test(type)) pending.push(() => resolve(address));
       const read = (end: string): string => `${call.address}${call.address && "."}${addressOf(attributes.get(end))}`;
-      if (type === "moved") this.moves.push({ from: read("from"), to: read("to") });
+      if (type === "moved") moves.push({ from: read("from"), to: read("to") });
     }
     return within("output");
   }
 
   /** Applies `count` or `for_each`. If it's unknown, the block has one instance. */
-  private repeat(
+  function repeat(
     { type, attributes }: Block,
     scope: Lookup,
     { gaps }: Call,
@@ -190,7 +165,7 @@ export class Expansion {
   ): Value {
     const [argument, iterator] = attributes.has("count") ? ["count", "count"] : ["for_each", "each"];
     if (!attributes.has(argument)) return add({ scope, gaps });
-    let source = this.evaluator.charge(asWhole(this.evaluator.evaluate(attributes.get(argument), scope)));
+    let source = evaluator.charge(asWhole(evaluator.evaluate(attributes.get(argument), scope)));
     if (argument === "count" && !isUnknown(source)) {
       const length = typeof source === "object" ? Number.NaN : Number(source);
       if (Number.isInteger(length) && length >= 0 && length <= maxCount)
@@ -217,20 +192,20 @@ export class Expansion {
     return (key) => (key === "id" ? gap + marksOf(only) : only);
   }
 
-  private addResource(block: Block, call: Call, { scope, index, gaps }: Repetition): Lookup {
+  function addResource(block: Block, call: Call, { scope, index, gaps }: Repetition): Lookup {
     const { type: mode, attributes, at } = block;
     const [type = "", name = ""] = block.labels;
-    const reference = this.declare({ module: call.address, resource: { mode, type, name }, index, at }, () => {
-      const dependencies = this.evaluator.evaluate(attributes.get("depends_on"), scope);
+    const reference = declare({ module: call.address, resource: { mode, type, name }, index, at }, () => {
+      const dependencies = evaluator.evaluate(attributes.get("depends_on"), scope);
       return new Map([
-        ...this.evaluator.fieldsOf(block, scope),
+        ...evaluator.fieldsOf(block, scope),
         ...gaps,
         [providerRegion, call.regionOf(addressOf(attributes.get("provider")) || type.replace(/_.*/, ""))],
-        ["depends_on", this.evaluator.charge(dependencies)],
+        ["depends_on", evaluator.charge(dependencies)],
       ]);
     });
     return memoize((attribute) => {
-      const value = attribute === "id" ? null : this.evaluator.evaluate(attributes.get(attribute), scope);
+      const value = attribute === "id" ? null : evaluator.evaluate(attributes.get(attribute), scope);
       if (value === null)
         return (
           presenceOf(`${type}_${attribute}`) +
@@ -241,21 +216,21 @@ export class Expansion {
     });
   }
 
-  private declare(header: Omit<Instance, "values">, read: () => Fields): string {
-    this.evaluator.spend(stepsPerInstance);
-    const id = this.instances.push({ ...header, values: null }) - 1;
-    this.pending.push(() => this.instances.splice(id, 1, { ...header, values: toJson(read()) }));
+  function declare(header: Omit<Instance, "values">, read: () => Fields): string {
+    evaluator.spend(stepsPerInstance);
+    const id = instances.push({ ...header, values: null }) - 1;
+    pending.push(() => instances.splice(id, 1, { ...header, values: toJson(read()) }));
     return referenceTo(id);
   }
 
-  private callModule(block: Block, from: string, caller: Call, { scope, index, gaps }: Repetition): Value {
-    this.evaluator.spend(stepsPerInstance);
+  function callModule(block: Block, from: string, caller: Call, { scope, index, gaps }: Repetition): Value {
+    evaluator.spend(stepsPerInstance);
     const { attributes, at } = block;
     const [name = ""] = block.labels;
     const key = `${caller.address}${caller.address && "."}module.${name}`;
     const address = index === undefined ? key : `${key}[${JSON.stringify(index)}]`;
     const inputOf = (input: string) =>
-      attributes.has(input) ? this.evaluator.evaluate(attributes.get(input), scope) : undefined;
+      attributes.has(input) ? evaluator.evaluate(attributes.get(input), scope) : undefined;
     const folder = calledFolder(block);
     const known = findRegistryModule(sourceOf(block));
     const callers = [...caller.callers, from];
@@ -263,24 +238,24 @@ export class Expansion {
     const passed = argsOf(attributes.get("providers")).map((pair) => argsOf(pair).map(addressOf));
     const regionOf: Lookup = (provider) =>
       caller.regionOf(passed.find(([inner]) => inner === provider)?.[1] ?? provider);
-    const inputs = (): Fields => new Map([...this.evaluator.fieldsOf(block, scope), ...gaps]);
+    const inputs = (): Fields => new Map([...evaluator.fieldsOf(block, scope), ...gaps]);
     const skip = (skipped: string): Value => {
-      if (folder !== undefined) this.missingInputs.add(key.slice(0, 100));
-      this.skippedModules.set(key, { key, name: key, skipped, at });
+      if (folder !== undefined) missingInputs.add(key.slice(0, 100));
+      skippedModules.set(key, { key, name: key, skipped, at });
       // A helper module, such as one that builds a container definition, passes its inputs on.
       return memoize((output) => gap + (/json|definition|rendered/.test(output) ? marksOf(inputs()) : ""));
     };
     if (folder !== undefined) {
       if (callers.includes(folder) || callers.length > maxModuleDepth)
         return skip("Calls itself or is nested too deeply");
-      if (this.project.moduleAt(folder).size === 0)
+      if (project.moduleAt(folder).size === 0)
         return skip("Its source is outside the import. Import a folder that contains it");
-      if (this.project.partialFolders.has(folder))
-        addWarning(this.warnings, {
+      if (project.partialFolders.has(folder))
+        addWarning(warnings, {
           message: "Only the standard files of local modules were read. Import the folder to read the rest.",
           at,
         });
-      return this.addModule(folder, {
+      return addModule(folder, {
         address,
         path: joinPath(caller.path, sourceOf(block)),
         callers,
@@ -298,9 +273,30 @@ export class Expansion {
       () => new Map([["count", marksOf(switches.map((input) => inputOf(input) ?? null))], ...inputs()]),
       (type, label, read) =>
         gap +
-        this.declare({ module: address, resource: { type, name: label }, index: undefined, at, guess }, () =>
+        declare({ module: address, resource: { type, name: label }, index: undefined, at, guess }, () =>
           read().set(providerRegion, regionOf("aws")),
         ),
     );
   }
+
+  const variables: Fields = new Map(
+    environment.variableFiles.flatMap((file) => {
+      const values = file.path.endsWith(".json")
+        ? callFunction("jsondecode", [file.text.replace(placeholder, "$1")])
+        : evaluator.fieldsOf(parseHcl(file), () => invalid, true);
+      if (values instanceof Map) return [...values];
+      throw new ReadError("The variable file isn't a valid JSON object.", firstLineOf(file));
+    }),
+  );
+  addModule(environment.folder, {
+    address: "",
+    path: ".",
+    callers: [],
+    gaps: new Map(),
+    inputOf: (name) => variables.get(name),
+    regionOf: (provider) =>
+      /^aws|^google/.test(provider) ? unknown(`Provider ${provider.slice(0, 100)} has no known region`) : null,
+  });
+  for (const task of pending) task();
+  return { instances, missingInputs, moves, skippedModules, warnings };
 }

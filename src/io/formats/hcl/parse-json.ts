@@ -2,7 +2,7 @@ import { type Node, parseTree } from "jsonc-parser";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { describeJsonError, tryParseJson } from "#src/io/import/json-source.ts";
 import { createLineCounter } from "#src/io/import/line-counter.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { type Block, call, type Expression, literal, parseTemplate } from "./parse-hcl.ts";
 
 const labelCount = (type: string): number =>

@@ -1,7 +1,7 @@
 import { ascending, getOrCreate, groupBy, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
-import { baseName, folderOf, isRelativePath, isTerraformPath, joinPath } from "#src/io/import/paths.ts";
+import { baseName, folderOf, isInside, isRelativePath, isTerraformPath, joinPath } from "#src/io/import/paths.ts";
 import { findResourceType } from "../terraform/resource-types.ts";
 import { type Block, parseHcl } from "./parse-hcl.ts";
 import { parseHclJson } from "./parse-json.ts";
@@ -86,8 +86,7 @@ export class Project {
     const deployed = uncalled.filter((folder) => !/(?:^|\/)modules\//.test(folder));
     const roots = [deployed, uncalled].find(({ length }) => length > 0) ?? folders;
     const variableFiles = this.input.files.filter(isVariableFile).sort(byPath);
-    const ownerOf = ({ path }: SourceFile) =>
-      folders.findLast((folder) => folder === "" || path.startsWith(`${folder}/`));
+    const ownerOf = ({ path }: SourceFile) => folders.findLast((folder) => isInside(path, folder));
     const byOwner = groupBy(variableFiles, ownerOf);
     return roots.flatMap((folder) => {
       const reached = reachableFrom([folder], callsIn);

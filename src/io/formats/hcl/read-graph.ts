@@ -4,12 +4,12 @@ import { fail } from "#src/core/util/result.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { findPage, rankEnvironment } from "#src/io/import/pages.ts";
+import { catchReadError, ReadError } from "#src/io/import/read-error.ts";
 import { buildGraph } from "../terraform/build-graph.ts";
 import { addValueReferences, callPath } from "../terraform/find-references.ts";
 import { type Instance, toResources } from "../terraform/read-resources.ts";
 import type { Resource } from "../terraform/resource.ts";
-import { catchReadError, ReadError } from "../workloads/read-error.ts";
-import { Expansion } from "./expansion.ts";
+import { expandEnvironment } from "./expansion.ts";
 import { type Environment, Project } from "./project.ts";
 import { reasonOf, referencesIn, toPlainText } from "./values.ts";
 
@@ -44,7 +44,7 @@ function readEnvironment(input: ReadInput): ImportedGraph {
         .slice(0, maxCandidates);
   let problem = new ReadError("A variable file has no resources, so import its folder instead.");
   for (const environment of candidates) {
-    const { instances, skippedModules, warnings, missingInputs, moves } = new Expansion(project, environment);
+    const { instances, skippedModules, warnings, missingInputs, moves } = expandEnvironment(project, environment);
     const graph = buildGraph(resolveMarks(instances));
     // An empty page still lets the user choose another.
     if (graph.components.some(({ isGroup }) => !isGroup) || (names.length > 1 && environment === candidates.at(-1)))

@@ -1,4 +1,4 @@
-import { groupBy, keyBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, keyBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 
 /**
  * A string can contain marks, delimited by private-use characters: a reference to a resource, and a gap with the reason
@@ -164,8 +164,9 @@ const sizes = new WeakMap<object, number>();
 /** Estimates the steps to traverse a value. Shared items count each time that they appear. */
 export function sizeOf(value: Value): number {
   if (typeof value !== "object" || value === null) return typeof value === "string" ? 1 + value.length / 16 : 1;
-  const size =
-    sizes.get(value) ?? 1 + sumBy(value instanceof Map ? [...value.keys(), ...value.values()] : value, sizeOf);
-  sizes.set(value, size);
-  return size;
+  return getOrCreate(
+    sizes,
+    value,
+    () => 1 + sumBy(value instanceof Map ? [...value.keys(), ...value.values()] : value, sizeOf),
+  );
 }

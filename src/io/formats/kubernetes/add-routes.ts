@@ -1,8 +1,8 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { prefer } from "#src/core/inference/find-missing-calls.ts";
 import { definedFields, getOrCreate, maxBy, onlyItem, sumBy } from "#src/core/util/collections.ts";
+import { indexBy, matchRow, type PatternTable } from "../../import/collections.ts";
 import { privateAccess, publicAccess } from "../../import/evidence.ts";
-import { indexBy, matchRow, type PatternTable } from "../workloads/collections.ts";
 import { emptySettings, type Link } from "../workloads/workload.ts";
 import { collect, fieldsAt, nodeAt, type OptionalNode, textAt } from "../workloads/yaml-node.ts";
 import type { ClusterDns } from "./cluster-dns.ts";

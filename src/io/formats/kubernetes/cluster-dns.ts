@@ -1,6 +1,6 @@
 import { prefer } from "#src/core/inference/find-missing-calls.ts";
 import { getOrCreate, minBy, onlyItem } from "#src/core/util/collections.ts";
-import { indexBy } from "../workloads/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import { collect, fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
 import type { Deployed } from "./read-workloads.ts";

@@ -1,8 +1,8 @@
 import { lookUpAll, onlyItem } from "#src/core/util/collections.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import type { ImportWarning } from "#src/io/import/imported-graph.ts";
 import { sizeOf } from "../kustomize/build-resource.ts";
 import { mergePatch } from "../kustomize/patches.ts";
-import { indexBy } from "../workloads/collections.ts";
 
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import { fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";

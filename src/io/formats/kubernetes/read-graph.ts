@@ -3,13 +3,14 @@ import { hasTier } from "#src/core/inference/tiers.ts";
 import { appendTo, groupBy, keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, UnreadLimit } from "#src/io/import/imported-graph.ts";
+import { indexBy } from "../../import/collections.ts";
 import { isPublic, noAccess, privateAccess, publicAccess } from "../../import/evidence.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
+import { catchReadError, ReadError } from "../../import/read-error.ts";
 import { readEnvironment } from "../kustomize/read-environment.ts";
 import { buildGraph } from "../workloads/build-graph.ts";
 import { classifyWorkload } from "../workloads/classify-workload.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { findAddresses } from "../workloads/find-addresses.ts";
-import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import { type AddressResolver, addGroup, emptySettings, type Workload } from "../workloads/workload.ts";
 import { collect, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import { addRoutes, createRouting } from "./add-routes.ts";
@@ -28,7 +29,7 @@ function readCluster(input: ReadInput): ImportedGraph {
   const deployed = readWorkloads(manifests);
   if (deployed.length === 0) {
     if (cause?.at) throw new ReadError(cause.message, cause.at);
-    const at = manifests.all[0]?.node.at ?? { file: input.files[0].path, line: 1 };
+    const at = manifests.all[0]?.node.at ?? firstLineOf(input.files[0]);
     throw new ReadError("The manifests have no workload, such as a Deployment or a StatefulSet.", at);
   }
   const dns = createClusterDns(deployed, manifests);

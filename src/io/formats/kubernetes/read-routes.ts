@@ -1,7 +1,7 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { definedFields, nonEmpty, sumBy } from "#src/core/util/collections.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { parseDurationMs } from "../workloads/quantities.ts";
 import { parseProxyMs } from "../workloads/read-proxy-backends.ts";
 import {

@@ -1,7 +1,7 @@
 import { definedFields, onlyItem } from "#src/core/util/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import { productOfAddress, productOfProtocol } from "../workloads/address-products.ts";
 import { checkWorkloadCount } from "../workloads/build-graph.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { isAddressName } from "../workloads/find-addresses.ts";
 import { parseDurationMs } from "../workloads/quantities.ts";
 import { emptySettings, type Variable, type Workload } from "../workloads/workload.ts";

@@ -1,7 +1,7 @@
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { addWarning, type ImportWarning } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf } from "#src/io/import/paths.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { collect, fieldsAt, itemsAt, nodeAt, textAt, toMapping, type YamlNode } from "../workloads/yaml-node.ts";
 import { BuildResource } from "./build-resource.ts";
 import { isKustomization } from "./kustomization-file.ts";

@@ -1,6 +1,6 @@
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { ReadError } from "../../import/read-error.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
-import { ReadError } from "../workloads/read-error.ts";
 import { nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { type Edit, editAt } from "./patches.ts";
 

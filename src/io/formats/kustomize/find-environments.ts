@@ -1,11 +1,11 @@
 import { excluding, getOrCreate, groupBy, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { environmentIn } from "#src/io/import/pages.ts";
-import { baseName, folderOf } from "#src/io/import/paths.ts";
-import { indexBy } from "../workloads/collections.ts";
-import { catchReadError } from "../workloads/read-error.ts";
+import { baseName, folderOf, isInside } from "#src/io/import/paths.ts";
+import { catchReadError } from "#src/io/import/read-error.ts";
 import { collect, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import { isKustomization } from "./kustomization-file.ts";
 import { ManifestFiles, relevantDocuments } from "./manifest-files.ts";
@@ -45,7 +45,6 @@ function scanDefinitions({ text }: SourceFile): readonly Definition[] {
   });
 }
 
-const isInside = (path: string, folder: string): boolean => folder === "" || `${path}/`.startsWith(`${folder}/`);
 const isEnvironmentName = (name: string): boolean => environmentIn(name) === name;
 const isBase = (path: string): boolean => /(?:^|\/)_?(?:bases?|common|shared)$/.test(path);
 const overlayNameIn = (path: string): string | undefined =>

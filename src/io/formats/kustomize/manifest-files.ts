@@ -1,9 +1,9 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { folderOf, isRelativePath, joinPath } from "#src/io/import/paths.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { parseYaml } from "../workloads/parse-yaml.ts";
 import { ReadBudget } from "../workloads/read-budget.ts";
-import { ReadError } from "../workloads/read-error.ts";
 import { collect, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { kustomizationNames } from "./kustomization-file.ts";
 import { mapValues } from "./patches.ts";

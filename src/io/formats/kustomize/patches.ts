@@ -1,4 +1,4 @@
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { fieldsAt, nodeAt, type OptionalNode, textAt, toMapping, type YamlNode } from "../workloads/yaml-node.ts";
 
 /** Returns a field's new value, or undefined to remove it. */

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import type { ReadOptions, SourceFile } from "#src/io/import/graph-reader.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import * as manifests from "#tests/support/io/manifests.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
-import { ReadError } from "../workloads/read-error.ts";
 import { fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { readEnvironment } from "./read-environment.ts";
 

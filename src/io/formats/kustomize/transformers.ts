@@ -1,4 +1,4 @@
-import { indexBy } from "../workloads/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import {
   collect,

@@ -60,143 +60,119 @@ interface Chain {
 
 /** Parses the body of a Mermaid flowchart. */
 export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void {
-  const [first] = lines;
-  if (first !== undefined) new Flowchart(chart, lines.map(({ text }) => text).join("\n"), first.at).read();
-}
-
-class Flowchart {
-  readonly #cursor: Cursor;
-  readonly #chart: Chart;
+  const start = lines[0]?.at;
+  if (start === undefined) return;
+  const cursor = new Cursor(lines.map(({ text }) => text).join("\n"));
   /** The open subgraphs, each with the nodes that it mentions. */
-  readonly #subgraphs: { readonly group: ChartNode; readonly members: Set<ChartNode> }[] = [];
-  readonly #edgeIds = new Set<string>();
-  readonly #circles = new Set<ChartNode>();
-  readonly #notes = new Set<ChartNode>();
-  #at: SourceLocation;
+  const subgraphs: { readonly group: ChartNode; readonly members: Set<ChartNode> }[] = [];
+  const edgeIds = new Set<string>();
+  const circles = new Set<ChartNode>();
+  const notes = new Set<ChartNode>();
+  let at = start;
 
-  readonly #skippedLines: SourceLocation[] = [];
+  const skippedLines: SourceLocation[] = [];
 
-  constructor(chart: Chart, text: string, at: SourceLocation) {
-    this.#chart = chart;
-    this.#cursor = new Cursor(text);
-    this.#at = at;
+  function skip(pattern: RegExp): string {
+    return cursor.takeSticky(pattern)?.[0] ?? "";
   }
 
-  read(): void {
-    const cursor = this.#cursor;
-    const { file, line } = this.#at;
-    const lineAt = createLineCounter(cursor.text);
-    for (this.#skip(/[\s;]*/y); !cursor.isAtEnd; this.#skip(/[\s;]*/y)) {
-      this.#at = { file, line: line - 1 + lineAt(cursor.offset) };
-      this.#statement();
-    }
-    while (this.#subgraphs.length > 0) this.#closeSubgraph();
-    this.#finish();
-  }
-
-  #skip(pattern: RegExp): string {
-    return this.#cursor.takeSticky(pattern)?.[0] ?? "";
-  }
-
-  #statement(): void {
-    const keyword = this.#skip(keywordPattern);
-    if (keyword === "") this.#chainStatement();
-    else if (keyword === "end") this.#closeSubgraph();
-    else if (keyword === "%%")
-      this.#chart.isExport = `%%${this.#skip(/.*/y)}` === exportComment || this.#chart.isExport;
-    else if (keyword === "subgraph")
-      this.#openSubgraph(this.#skip(/(?:"[^"]{0,2000}"|[#&]\w{1,7};|[^;\n]){0,2000}/y).trim());
-    else if (keyword === "class") this.#applyClass(this.#skip(/[^;\n]*/y));
-    else if (keyword === "accDescr") this.#skip(/ *\{[^}]*\}?|.*/y);
-    else this.#skip(/.*/y);
+  function readStatement(): void {
+    const keyword = skip(keywordPattern);
+    if (keyword === "") readChain();
+    else if (keyword === "end") closeSubgraph();
+    else if (keyword === "%%") chart.isExport = `%%${skip(/.*/y)}` === exportComment || chart.isExport;
+    else if (keyword === "subgraph") openSubgraph(skip(/(?:"[^"]{0,2000}"|[#&]\w{1,7};|[^;\n]){0,2000}/y).trim());
+    else if (keyword === "class") applyClass(skip(/[^;\n]*/y));
+    else if (keyword === "accDescr") skip(/ *\{[^}]*\}?|.*/y);
+    else skip(/.*/y);
   }
 
   /** Parses `n1,n2 service`. */
-  #applyClass(text: string): void {
+  function applyClass(text: string): void {
     const words = text.trim().split(/[\s,]+/);
     const className = words.pop() ?? "";
     for (const id of words) {
-      const node = this.#chart.nodes.get(id);
-      if (node !== undefined) this.#addClass(node, className);
+      const node = chart.nodes.get(id);
+      if (node !== undefined) addClass(node, className);
     }
   }
 
-  #addClass(node: ChartNode, className: string): void {
+  function addClass(node: ChartNode, className: string): void {
     const shape = shapes.find((name) => name === className);
-    if (this.#chart.isExport && shape) Object.assign(node, { kind: "undecided", shape });
-    else if (this.#chart.isExport) node.kind = kindsByClass.get(className) ?? node.kind;
-    else if (/^(?:note|comment|annotation)/i.test(className)) this.#notes.add(node);
+    if (chart.isExport && shape) Object.assign(node, { kind: "undecided", shape });
+    else if (chart.isExport) node.kind = kindsByClass.get(className) ?? node.kind;
+    else if (/^(?:note|comment|annotation)/i.test(className)) notes.add(node);
     else if (/^(?:ext|external|third_?party)(?:system|service|style)?$/i.test(className)) node.isExternal = true;
   }
 
   /** Parses `id [Title]` or `Title`. */
-  #openSubgraph(header: string): void {
+  function openSubgraph(header: string): void {
     const text = header.replace(/:::[\w-]+$/, "");
     const open = text.startsWith('"') || !text.endsWith("]") ? -1 : text.indexOf("[");
     const title = removeQuotes(open === -1 ? text : text.slice(open + 1, -1));
     const key = open === -1 ? title : text.slice(0, open).trim();
-    const group = this.#chart.component(key.trim() || `subgraph ${this.#chart.nodes.size}`, this.#at);
+    const group = chart.component(key.trim() || `subgraph ${chart.nodes.size}`, at);
     group.isGroup = true;
-    if (this.#chart.isExport) group.name = parseLabel(title);
+    if (chart.isExport) group.name = parseLabel(title);
     else setLabel(group, title);
-    this.#subgraphs.at(-1)?.members.add(group);
-    checkDepth(this.#subgraphs.push({ group, members: new Set() }), this.#at);
+    subgraphs.at(-1)?.members.add(group);
+    checkDepth(subgraphs.push({ group, members: new Set() }), at);
   }
 
   /** As in Mermaid, a node belongs to the first subgraph that ends after mentioning it, so an inner one has priority. */
-  #closeSubgraph(): void {
-    const subgraph = this.#subgraphs.pop();
-    for (const member of subgraph?.members ?? []) this.#chart.setParent(member, subgraph?.group.key);
+  function closeSubgraph(): void {
+    const subgraph = subgraphs.pop();
+    for (const member of subgraph?.members ?? []) chart.setParent(member, subgraph?.group.key);
   }
 
   /** Adds a statement only if all of it is valid, so that the prose around a chart doesn't become components. */
-  #chainStatement(): void {
-    const chain = this.#takeChain();
-    const isComplete = this.#cursor.matchSticky(/[ \t]*(?:[;\n]|%%|$)/y) !== null;
+  function readChain(): void {
+    const chain = takeChain();
+    const isComplete = cursor.matchSticky(/[ \t]*(?:[;\n]|%%|$)/y) !== null;
     const [first] = chain?.lists[0] ?? [];
     // After a sentence, a single word is a heading or a greeting.
-    const isWord = chain?.links.length === 0 && first?.label === undefined && this.#subgraphs.length === 0;
-    if (chain === null || !isComplete || (isWord && this.#skippedLines.length > 0)) {
-      this.#skip(/[^\n]*/y);
-      this.#skippedLines.push(this.#at);
-    } else if (!this.#edgeIds.has(first?.id ?? "")) this.#addChain(chain);
+    const isWord = chain?.links.length === 0 && first?.label === undefined && subgraphs.length === 0;
+    if (chain === null || !isComplete || (isWord && skippedLines.length > 0)) {
+      skip(/[^\n]*/y);
+      skippedLines.push(at);
+    } else if (!edgeIds.has(first?.id ?? "")) addChain(chain);
   }
 
-  #takeChain(): Chain | null {
+  function takeChain(): Chain | null {
     const lists: (readonly MermaidNode[])[] = [];
     const links: Link[] = [];
     while (true) {
-      const list = this.#takeList();
+      const list = takeList();
       if (list === null) return null;
       lists.push(list);
-      const end = this.#cursor.offset;
+      const end = cursor.offset;
       // A link can start on the next line.
-      this.#skip(/\s*/y);
-      const edgeId = this.#skip(/\w{1,99}@(?=[-=<ox~])/y);
-      const link = takeLink(this.#cursor);
+      skip(/\s*/y);
+      const edgeId = skip(/\w{1,99}@(?=[-=<ox~])/y);
+      const link = takeLink(cursor);
       if (link === null) {
-        this.#cursor.offset = end;
+        cursor.offset = end;
         return { lists, links };
       }
-      if (edgeId !== "") this.#edgeIds.add(edgeId.slice(0, -1));
+      if (edgeId !== "") edgeIds.add(edgeId.slice(0, -1));
       links.push(link);
-      this.#skip(/\s*/y);
+      skip(/\s*/y);
     }
   }
 
   /** Parses a node list such as `A & B`. */
-  #takeList(): readonly MermaidNode[] | null {
+  function takeList(): readonly MermaidNode[] | null {
     const nodes: MermaidNode[] = [];
     do {
-      const node = takeNode(this.#cursor);
+      const node = takeNode(cursor);
       if (node === null) return null;
       nodes.push(node);
-    } while (this.#skip(/[ \t]*&\s*/y) !== "");
+    } while (skip(/[ \t]*&\s*/y) !== "");
     return nodes;
   }
 
-  #addChain({ lists, links }: Chain): void {
-    for (const node of lists.flat()) this.#addNode(node);
+  function addChain({ lists, links }: Chain): void {
+    for (const node of lists.flat()) addNode(node);
     for (const [index, link] of links.entries()) {
       // An invisible link only affects layout.
       if (link.operator.startsWith("~")) continue;
@@ -204,14 +180,14 @@ class Flowchart {
       const [sources = [], targets = []] = isBackward
         ? [lists[index + 1], lists[index]]
         : lists.slice(index, index + 2);
-      const details = { ...this.#describeLink(link), at: this.#at };
+      const details = { ...describeLink(link), at };
       for (const { id: source } of sources)
-        for (const { id: target } of targets) this.#chart.connect({ source, target, ...details });
+        for (const { id: target } of targets) chart.connect({ source, target, ...details });
     }
   }
 
-  #describeLink({ operator, label }: Link): Omit<ChartConnection, "source" | "target"> {
-    if (!this.#chart.isExport) {
+  function describeLink({ operator, label }: Link): Omit<ChartConnection, "source" | "target"> {
+    if (!chart.isExport) {
       const isUndirected = /^[<xo]/.test(operator) === /[>xo]$/.test(operator);
       return { label: parseLabel(removeQuotes(label)), isDashed: operator.includes("."), isUndirected };
     }
@@ -222,38 +198,44 @@ class Flowchart {
     return { label: name, settings: { ...(mode && { mode }), ...readConditions(clauses) } };
   }
 
-  #addNode({ id, label, shape = "", icon, className }: MermaidNode): void {
-    const node = this.#chart.component(id, this.#at);
-    this.#subgraphs.at(-1)?.members.add(node);
-    if (className !== undefined) this.#addClass(node, className);
+  function addNode({ id, label, shape = "", icon, className }: MermaidNode): void {
+    const node = chart.component(id, at);
+    subgraphs.at(-1)?.members.add(node);
+    if (className !== undefined) addClass(node, className);
     if (label !== undefined && !node.isGroup) {
-      node.at = this.#at;
-      if (this.#chart.isExport) {
+      node.at = at;
+      if (chart.isExport) {
         const { name, clauses } = splitExportedLabel(label);
         Object.assign(node, { name }, readCaption(clauses));
       } else setLabel(node, label);
     }
     if (icon !== undefined) node.tags = [parseIconName(icon), ...(node.tags ?? []).slice(0, 9)];
     setShape(node, shape);
-    if (/circ/.test(shape)) this.#circles.add(node);
-    if (/^(?:text|comment|brace)/.test(shape) || /^note\d*$/i.test(id)) this.#notes.add(node);
+    if (/circ/.test(shape)) circles.add(node);
+    if (/^(?:text|comment|brace)/.test(shape) || /^note\d*$/i.test(id)) notes.add(node);
   }
 
-  #finish(): void {
-    const chart = this.#chart;
-
-    if (this.#chart.isExport) markUnconditionalCalls(chart);
+  function finish(): void {
+    if (chart.isExport) markUnconditionalCalls(chart);
     const targets = new Set(chart.connections.filter(({ isUndirected }) => !isUndirected).map(({ target }) => target));
-    for (const node of this.#circles) if (!targets.has(node.key)) node.fallbackKind = "client";
+    for (const node of circles) if (!targets.has(node.key)) node.fallbackKind = "client";
     const calls = chart.connections.filter(({ isDashed, isUndirected }) => !isDashed && !isUndirected);
     const busy = new Set(calls.flatMap(({ source, target }) => [source, target]));
-    for (const { key, name, description = "", isGroup } of this.#notes) {
+    for (const { key, name, description = "", isGroup } of notes) {
       if (isGroup || busy.has(key) || name === key) continue;
       chart.addNote(`${name}\n${description}`);
       chart.nodes.delete(key);
     }
-    const { 0: first, length: count } = this.#skippedLines;
+    const { 0: first, length: count } = skippedLines;
     const subject = count === 1 ? "1 line that isn't" : `${count} lines that aren't`;
     if (first !== undefined) chart.warn(`Skipped ${subject} valid Mermaid.`, first);
   }
+
+  const lineAt = createLineCounter(cursor.text);
+  for (skip(/[\s;]*/y); !cursor.isAtEnd; skip(/[\s;]*/y)) {
+    at = { file: start.file, line: start.line - 1 + lineAt(cursor.offset) };
+    readStatement();
+  }
+  while (subgraphs.length > 0) closeSubgraph();
+  finish();
 }

@@ -91,10 +91,9 @@ function takeAttributes(cursor: Cursor): Omit<MermaidNode, "id"> {
   const data = cursor.takeSticky(/@\{(?:"[^"]{0,2000}"|[^"}]){0,2000}\}/y)?.[0];
   if (data === undefined) return {};
 
-  const values = new Map(
+  return Object.fromEntries(
     [...data.matchAll(/\b(label|shape|icon|img)"?: ?(?:"([^"]*)"|'([^']*)'|([^,\n}]*))/g)].map(
       ([, key, double, single, plain]) => [key === "img" ? "icon" : key, (double ?? single ?? plain)?.trim()],
     ),
   );
-  return Object.fromEntries(values);
 }

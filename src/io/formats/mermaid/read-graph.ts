@@ -1,6 +1,8 @@
 import type { GraphReader, SourceFile } from "../../import/graph-reader.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { applyC4Macro, parseMacro, warnAboutUndeclared } from "../chart/c4-macros.ts";
-import { Chart, ChartError } from "../chart/chart.ts";
+import { Chart } from "../chart/chart.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import { type Page, readPages } from "../chart/read-pages.ts";
 import { type SourceLine, splitLines } from "../chart/source-lines.ts";
@@ -43,7 +45,7 @@ function findPages(file: SourceFile): readonly Page[] {
     else if (text.startsWith("title:")) title = parseLabel(removeQuotes(text.slice("title:".length)));
     else if (/^#{1,6} /.test(text)) heading = parseLabel(text.replace(/^#+/, ""));
   }
-  return pages.length > 0 ? pages : [{ at: { file: file.path, line: 1 }, read: () => readWithoutHeader(file, lines) }];
+  return pages.length > 0 ? pages : [{ at: firstLineOf(file), read: () => readWithoutHeader(file, lines) }];
 }
 
 function readWithoutHeader({ path, text }: SourceFile, lines: readonly SourceLine[]): Chart {
@@ -51,7 +53,7 @@ function readWithoutHeader({ path, text }: SourceFile, lines: readonly SourceLin
   const parse = sequenceStatement.test(text) ? readSequence : flowchartStatement.test(text) ? readFlowchart : null;
   if (other !== undefined || parse === null) {
     const at = (other ?? lines.find((line) => /^.{3}mermaid/.test(line.text)))?.at ?? { file: path, line: 1 };
-    throw new ChartError("Only Mermaid flowcharts and architecture, C4, and sequence diagrams can be imported.", at);
+    throw new ReadError("Only Mermaid flowcharts and architecture, C4, and sequence diagrams can be imported.", at);
   }
   const chart = new Chart();
   parse(

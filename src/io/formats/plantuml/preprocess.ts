@@ -1,4 +1,6 @@
-import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
+import type { PatternTable } from "../../import/collections.ts";
+import { matchRow } from "../../import/collections.ts";
+import type { ReadInput } from "../../import/graph-reader.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
 import { type Chart, checkDepth } from "../chart/chart.ts";
@@ -6,7 +8,7 @@ import { removeQuotes } from "../chart/label.ts";
 import { describeMissingFile, type SourceLine, splitLines } from "../chart/source-lines.ts";
 
 /** The first and last lines of the blocks that have no components. */
-const ignoredBlocks: readonly (readonly [start: RegExp, end: RegExp])[] = [
+const ignoredBlocks: PatternTable<RegExp> = [
   [
     /^!(?:unquoted |final )*(?:procedure|function|definelong)\b(?!.*!?return)/i,
     /^!end ?(?:procedure|function|definelong)/i,
@@ -37,9 +39,7 @@ export function preprocess(
   const variables = new Map<string, string>();
 
   const include = (path: string, at: SourceLocation, depth: number): void => {
-    const file: SourceFile | undefined = /^<|:\/\/|C4/.test(path)
-      ? undefined
-      : findFile(joinPath(folderOf(at.file), path));
+    const file = /^<|:\/\/|C4/.test(path) ? undefined : findFile(joinPath(folderOf(at.file), path));
     if (file === undefined && !libraryPath.test(path)) chart.warn(describeMissingFile(path), at);
     if (file === undefined || included.has(file.path)) return;
     included.add(file.path);
@@ -54,7 +54,7 @@ export function preprocess(
         if (blockEnd.test(text)) blockEnd = undefined;
         continue;
       }
-      blockEnd = ignoredBlocks.find(([start]) => start.test(text))?.[1];
+      blockEnd = matchRow(ignoredBlocks, text);
       const [, path] = /^!include(?:url|_once|_many)? ([^!]+)/.exec(text) ?? [];
       const [, name, value = ""] =
         /^!(?:define (?=\w+ )|(?:global |local )?(?=\$?\w+ ?\??=))(\$?\w+) ?(?:\??=)?(.*)/.exec(text) ?? [];
@@ -62,8 +62,7 @@ export function preprocess(
       else if (name !== undefined) variables.set(name, removeQuotes(value).slice(0, 200));
       // A note's first line is kept, because arrows can refer to its alias.
       else if ((blockEnd === undefined || /^note /i.test(text)) && !/^[!@]/.test(text)) {
-        const expanded =
-          variables.size === 0 ? text : text.replace(/\$?\w+\b(?! ?=)/g, (word) => variables.get(word) ?? word);
+        const expanded = text.replace(/\$?\w+\b(?! ?=)/g, (word) => variables.get(word) ?? word);
         statements.push({ text: expanded.slice(0, maxLineLength), at });
       }
     }

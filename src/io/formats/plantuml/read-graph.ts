@@ -1,5 +1,8 @@
+import type { PatternTable } from "../../import/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "../../import/graph-reader.ts";
-import { Chart, ChartError } from "../chart/chart.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
+import { ReadError } from "../../import/read-error.ts";
+import { Chart } from "../chart/chart.ts";
 import { parseLabel } from "../chart/label.ts";
 import { type Page, readPages } from "../chart/read-pages.ts";
 import { Sequence } from "../chart/sequence.ts";
@@ -9,7 +12,7 @@ import { describeNode, parseArrow, parseDeclaration, unwrap, withoutCreole } fro
 import { readStructure } from "./structure.ts";
 
 /** Statements that only these types of diagram have. */
-const unsupportedTypes: readonly (readonly [RegExp, string])[] = [
+const unsupportedTypes: PatternTable = [
   [/^(?:(?:abstract )?class|enum|object) [\w"]|^entity .*\{$/, "a class or data model"],
   [/^(?:start|stop|:.*;)$|^\(\*\)/, "an activity"],
   [/^\[\*\] ?-|^state [\w"]/, "a state"],
@@ -34,7 +37,7 @@ function findPages(file: SourceFile, findFile: ReadInput["findFile"]): readonly 
     if (line.text.startsWith("@enduml")) open = undefined;
   }
   return (diagrams.length > 0 ? diagrams : [lines]).map((diagram) => ({
-    at: diagram[0]?.at ?? { file: file.path, line: 1 },
+    at: diagram[0]?.at ?? firstLineOf(file),
     weight: diagram.some(({ text }) => sequenceStatement.test(text)) ? 0.3 : 1,
     read: () => readDiagram(diagram, findFile),
   }));
@@ -49,7 +52,7 @@ function readDiagram(source: readonly SourceLine[], findFile: ReadInput["findFil
   for (const [pattern, type] of hasComponents ? [] : unsupportedTypes) {
     const at = lines.find(({ text }) => pattern.test(text))?.at;
     if (at !== undefined)
-      throw new ChartError(`This is ${type} diagram. Use a component, deployment, C4, or sequence diagram.`, at);
+      throw new ReadError(`This is ${type} diagram. Use a component, deployment, C4, or sequence diagram.`, at);
   }
   if (isSequence(lines)) readSequence(chart, lines);
   else readStructure(chart, lines);

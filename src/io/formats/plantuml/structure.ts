@@ -17,128 +17,117 @@ const styleMacro = /^\$?(?:Lay|Update|Add|Set|Show|Hide|Without|Legend|Index|Inc
 
 /** Parses a component, deployment, or C4 diagram. */
 export function readStructure(chart: Chart, lines: readonly SourceLine[]): void {
-  const structure = new Structure(chart);
-  for (let index = 0; index < lines.length; index += 1) index += structure.read(lines, index);
-  structure.finish();
-}
-
-class Structure {
-  readonly #chart: Chart;
   /** Keys by label, because an arrow can name a component by either. */
-  readonly #keys = new Map<string, string>();
-  readonly #interfaces = new Set<string>();
+  const keys = new Map<string, string>();
+  const interfaces = new Set<string>();
   /** The component that each port or interface belongs to. */
-  readonly #owners = new Map<string, string>();
-  readonly #notes = new Set<string>();
-
-  constructor(chart: Chart) {
-    this.#chart = chart;
-  }
+  const owners = new Map<string, string>();
+  const notes = new Set<string>();
 
   /** Reads one statement, and returns the number of following lines that belong to it. */
-  read(lines: readonly SourceLine[], index: number): number {
+  function readStatement(index: number): number {
     const line = lines[index];
     if (line === undefined) return 0;
     const { text, at } = line;
     const opensBlock = text.endsWith("{") || lines[index + 1]?.text === "{";
     const [macro, arrow] = [parseMacro(text), parseArrow(text)];
     const declaration = arrow === null ? parseDeclaration(text) : null;
-    if (text === "}") this.#chart.close();
-    else if (/^note /i.test(text)) this.#notes.add(/ as (\w+)/.exec(text)?.[1] ?? "");
-    else if (arrow !== null) this.#connect(arrow, at);
+    if (text === "}") chart.close();
+    else if (/^note /i.test(text)) notes.add(/ as (\w+)/.exec(text)?.[1] ?? "");
+    else if (arrow !== null) connect(arrow, at);
     else if (declaration !== null) {
       const isLong = declaration.rest.endsWith("[");
       let end = index;
       while (isLong && end < lines.length - 1 && lines[end]?.text.endsWith("]") !== true) end += 1;
       const body = lines.slice(index + 1, end + 1).map((next) => next.text);
       const label = isLong ? body.join("\n").slice(0, -1) : declaration.label;
-      this.#declare({ ...declaration, label }, opensBlock, at);
+      declare({ ...declaration, label }, opensBlock, at);
       return end - index;
-    } else if (macro !== null) this.#applyMacro({ ...macro, opensBlock }, at);
-    else if (opensBlock && text !== "{") this.#chart.open(null, at);
+    } else if (macro !== null) applyMacro({ ...macro, opensBlock }, at);
+    else if (opensBlock && text !== "{") chart.open(null, at);
     else if (/--|->|\.\.|^\w+\(/.test(text) && !/^(?:title|skinparam|caption|header|footer) /i.test(text))
-      this.#chart.warn("This line was skipped because it isn't a declaration or an arrow.", at);
+      chart.warn("This line was skipped because it isn't a declaration or an arrow.", at);
     return 0;
   }
 
-  #declare(declaration: Declaration, opensBlock: boolean, at: SourceLocation): void {
+  function declare(declaration: Declaration, opensBlock: boolean, at: SourceLocation): void {
     const { keyword, key, label } = declaration;
-    if (keyword === "label" && !opensBlock) this.#notes.add(key);
-    const node = this.#chart.declare(key.trim() || `group ${this.#chart.nodes.size}`, at);
-    if (opensBlock) this.#chart.open(node, at);
+    if (keyword === "label" && !opensBlock) notes.add(key);
+    const node = chart.declare(key.trim() || `group ${chart.nodes.size}`, at);
+    if (opensBlock) chart.open(node, at);
     node.at = at;
     describeNode(node, declaration);
-    if (!this.#keys.has(label)) this.#keys.set(label, node.key);
-    if (keyword === "interface" || keyword === "circle") this.#interfaces.add(key);
-    if (keyword.startsWith("port") && node.parent !== undefined) this.#owners.set(key, node.parent);
+    if (!keys.has(label)) keys.set(label, node.key);
+    if (keyword === "interface" || keyword === "circle") interfaces.add(key);
+    if (keyword.startsWith("port") && node.parent !== undefined) owners.set(key, node.parent);
   }
 
   /** The macros of icon sets take an alias, a label, and a technology, as in `Lambda(resize, "Resizer", "Node.js")`. */
-  #applyMacro(macro: Macro, at: SourceLocation): void {
+  function applyMacro(macro: Macro, at: SourceLocation): void {
     const { name, args, opensBlock } = macro;
     const texts = args.map(withoutCreole);
-    if (applyC4Macro(this.#chart, { ...macro, args: texts }, at)) return;
+    if (applyC4Macro(chart, { ...macro, args: texts }, at)) return;
     const [key = "", label = "", technology = ""] = texts;
     if (styleMacro.test(name) || !/^[\p{L}\p{N}_.]+$/u.test(key)) {
-      if (opensBlock) this.#chart.open(null, at);
+      if (opensBlock) chart.open(null, at);
       return;
     }
-    const node: ChartNode = this.#chart.declare(key, at);
+    const node: ChartNode = chart.declare(key, at);
     setLabel(node, label);
-    if (opensBlock) this.#chart.open(node, at);
+    if (opensBlock) chart.open(node, at);
     node.icon = name.replaceAll("_", " ");
     node.technology = technology === label ? "" : parseLabel(technology);
   }
 
-  #connect({ left, right, leftHead, rightHead, line, label }: Arrow, at: SourceLocation): void {
-    const [first = "", second = ""] = [left, right].map((end) => this.#resolve(end, at));
+  function connect({ left, right, leftHead, rightHead, line, label }: Arrow, at: SourceLocation): void {
+    const [first = "", second = ""] = [left, right].map((end) => resolve(end, at));
     if (line.includes("hidden")) return;
     const [isForward, isBackward] = [/[>(]/.test(rightHead), /[<)]/.test(leftHead)];
     const [source, target] = isBackward && !isForward ? [second, first] : [first, second];
     const isUndirected = isForward === isBackward;
     // A plain line joins an interface to the component that provides it.
-    const provided =
-      isUndirected && !line.includes(".") ? [first, second].filter((key) => this.#interfaces.has(key)) : [];
+    const provided = isUndirected && !line.includes(".") ? [first, second].filter((key) => interfaces.has(key)) : [];
     const [only] = provided;
-    if (only !== undefined && provided.length === 1 && !this.#owners.has(only))
-      this.#owners.set(only, only === first ? second : first);
+    if (only !== undefined && provided.length === 1 && !owners.has(only))
+      owners.set(only, only === first ? second : first);
     const text = parseLabel(withoutCreole(removeQuotes(label))).replace(/^[<>] | [<>]$/, "");
     // In UML, a dotted arrow is a dependency, so only an explicit style suggests an async call.
     const isDashed = /dashed|dotted/.test(line);
-    this.#chart.connect({ source, target, at, label: text, isUndirected, isDashed });
+    chart.connect({ source, target, at, label: text, isUndirected, isDashed });
   }
 
   /** Returns the key of an arrow's end, and declares it if it's new. */
-  #resolve(end: string, at: SourceLocation): string {
+  function resolve(end: string, at: SourceLocation): string {
     const name = unwrap(end);
-    const key = this.#chart.nodes.has(name) ? name : (this.#keys.get(name) ?? name);
-    if (this.#chart.nodes.has(key)) return key;
+    const key = chart.nodes.has(name) ? name : (keys.get(name) ?? name);
+    if (chart.nodes.has(key)) return key;
     describeNode(
-      this.#chart.declare(key, at),
+      chart.declare(key, at),
       parseDeclaration(end) ?? { keyword: "", key, label: name, stereotypes: [], rest: "" },
     );
     return key;
   }
 
-  finish(): void {
-    const { connections, nodes } = this.#chart;
-    warnAboutUndeclared(this.#chart);
+  function finish(): void {
+    const { connections, nodes } = chart;
+    warnAboutUndeclared(chart);
     // A port stands for the member that it's wired to, if it has one.
     for (const { source, target } of connections) {
       for (const [port = "", member = ""] of [
         [source, target],
         [target, source],
       ])
-        if (this.#owners.has(port) && this.#owners.get(port) === nodes.get(member)?.parent)
-          this.#owners.set(port, member);
+        if (owners.has(port) && owners.get(port) === nodes.get(member)?.parent) owners.set(port, member);
     }
     for (const [index, { source, target, ...connection }] of connections.entries())
       connections[index] = {
         ...connection,
-        source: this.#owners.get(source) ?? source,
-        target: this.#owners.get(target) ?? target,
+        source: owners.get(source) ?? source,
+        target: owners.get(target) ?? target,
       };
-    for (const key of [...this.#owners.keys(), ...this.#notes])
-      if (nodes.get(key)?.isGroup === false) nodes.delete(key);
+    for (const key of [...owners.keys(), ...notes]) if (nodes.get(key)?.isGroup === false) nodes.delete(key);
   }
+
+  for (let index = 0; index < lines.length; index += 1) index += readStatement(index);
+  finish();
 }

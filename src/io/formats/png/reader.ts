@@ -4,7 +4,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { decompress, isPng, readChunks, readFromPng } from "../../png-design.ts";
 import { decodeScene } from "../excalidraw/decode-scene.ts";
 import type { FormatReader } from "../format-reader.ts";
-import { syntaxFailure } from "../syntax-failure.ts";
+import { reject } from "../format-reader.ts";
 
 export const reader: FormatReader = {
   extractText: extractDiagram,
@@ -12,7 +12,8 @@ export const reader: FormatReader = {
     if (!isPng(bytes)) return null;
     const designFile = readFromPng(bytes);
     return designFile === null
-      ? syntaxFailure(
+      ? reject(
+          "syntax",
           `The image "${fileName}" doesn't contain a design.`,
           "a PNG from Plimsoll, draw.io, or Excalidraw that embeds its diagram",
         )

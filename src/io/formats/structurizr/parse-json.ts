@@ -1,7 +1,7 @@
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import type { SourceFile } from "../../import/graph-reader.ts";
-import { asList, asRecord } from "../../import/json-source.ts";
-import { ChartError } from "../chart/chart.ts";
+import { asList, asRecord, fieldAt } from "../../import/json-source.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { type Element, type ElementType, splitList, Workspace } from "./workspace.ts";
 
 type Path = readonly (string | number)[];
@@ -19,17 +19,15 @@ const childLists: readonly (readonly [key: string, type: ElementType])[] = [
   ["softwareSystemInstances", "instance"],
 ];
 
-const field = (value: unknown, key: string): unknown => asRecord(value)[key];
-
 function textAt(value: unknown, key: string): string {
-  const text = field(value, key);
+  const text = fieldAt(value, key);
   return typeof text === "string" || typeof text === "number" ? String(text) : "";
 }
 
-const listAt = (value: unknown, key: string): readonly unknown[] => asList(field(value, key));
+const listAt = (value: unknown, key: string): readonly unknown[] => asList(fieldAt(value, key));
 
 function copyProperties(owner: unknown, target: Map<string, string>): void {
-  const properties = field(owner, "properties");
+  const properties = fieldAt(owner, "properties");
   for (const key of Object.keys(asRecord(properties))) target.set(key, textAt(properties, key));
 }
 
@@ -42,13 +40,13 @@ export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace 
       code === "too-large"
         ? "The workspace is too large or too deeply nested."
         : "The JSON is invalid or cut off here.";
-    throw new ChartError(message, { file, line });
+    throw new ReadError(message, { file, line });
   }
   const { value: root, locate } = parsed.value;
   const locationOf = (path: Path) => ({ file, line: locate({ path }).line });
   const workspace = new Workspace();
-  const [model, views] = [field(root, "model"), field(root, "views")];
-  const separator = textAt(field(model, "properties"), "structurizr.groupSeparator");
+  const [model, views] = [fieldAt(root, "model"), fieldAt(root, "views")];
+  const separator = textAt(fieldAt(model, "properties"), "structurizr.groupSeparator");
   const byId = new Map<string, Element>();
   const owners: (readonly [value: unknown, path: Path])[] = [];
 
@@ -89,7 +87,7 @@ export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace 
       workspace.relate({ source, target, description: textAt(value, "description"), tags, at });
     }
   }
-  for (const style of listAt(field(field(views, "configuration"), "styles"), "elements"))
+  for (const style of listAt(fieldAt(views, "configuration", "styles"), "elements"))
     if (textAt(style, "shape") !== "") workspace.shapes.set(textAt(style, "tag"), textAt(style, "shape").toLowerCase());
   for (const view of [...listAt(views, "systemContextViews"), ...listAt(views, "containerViews")]) {
     const system = byId.get(textAt(view, "softwareSystemId"));

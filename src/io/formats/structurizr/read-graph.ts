@@ -1,5 +1,6 @@
 import { unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "../../import/graph-reader.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
 import type { Chart } from "../chart/chart.ts";
 import { parseLabel } from "../chart/label.ts";
 import { type Page, readPages } from "../chart/read-pages.ts";
@@ -28,7 +29,7 @@ function parseMainFile({ files, findFile }: ReadInput): Workspace {
 function findPages(input: ReadInput): readonly Page[] {
   const workspace = parseMainFile(input);
   const { elements, warnings } = workspace;
-  const at = elements[0]?.at ?? { file: input.files[0].path, line: 1 };
+  const at = elements[0]?.at ?? firstLineOf(input.files[0]);
   const environments = unique(elements.map(({ environment }) => environment))
     .filter(Boolean)
     .slice(0, maxEnvironments);

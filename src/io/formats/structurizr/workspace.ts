@@ -1,4 +1,4 @@
-import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { addTo, joinNonEmpty } from "#src/core/util/collections.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
 import { checkCount, checkDepth } from "../chart/chart.ts";
 
@@ -70,8 +70,7 @@ export class Workspace {
 
   add(type: ElementType, name: string, parent: Element | null, environment: string, at: SourceLocation): Element {
     const path = joinNonEmpty([parent?.key ?? environment, name.slice(0, 100)], "/");
-    const count = (this.#keyCounts.get(path) ?? 0) + 1;
-    this.#keyCounts.set(path, count);
+    const count = addTo(this.#keyCounts, path, 1);
     const element: Element = {
       key: count === 1 ? path : `${path} #${count}`,
       type,

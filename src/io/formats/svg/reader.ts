@@ -1,7 +1,7 @@
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { readFromSvg } from "../../embedded-design.ts";
 import type { FormatReader } from "../format-reader.ts";
-import { syntaxFailure } from "../syntax-failure.ts";
+import { reject } from "../format-reader.ts";
 
 /** Reads the design from an exported SVG image or HTML report. */
 export const reader: FormatReader = {
@@ -9,7 +9,8 @@ export const reader: FormatReader = {
     if (!/^\s*</.test(text)) return null;
     const designFile = readFromSvg(text);
     return designFile === null
-      ? syntaxFailure(
+      ? reject(
+          "syntax",
           `The file "${fileName}" doesn't contain a design.`,
           "an SVG from Plimsoll, draw.io, or Excalidraw that embeds its diagram",
         )

@@ -1,6 +1,6 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { ascending, getOrCreate } from "#src/core/util/collections.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "../../import/read-error.ts";
 import { callPath } from "./find-references.ts";
 import { addFirewallLinks, type FirewallRule } from "./firewall-rules.ts";
 import { isComponent, isGrant, isIncidental, isPermission } from "./fold-resources.ts";

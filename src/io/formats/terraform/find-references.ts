@@ -1,8 +1,8 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { groupBy, keyBy, lookUpAll, mapValues, maxOf, minBy, onlyItem, unique } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import { baseName } from "#src/io/import/paths.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { type Reference, type Resource, targetsAt, textOf, withoutIndexes } from "./resource.ts";
 
 /** Attributes whose value names what a component calls: variables, startup scripts, definitions, and policies. */

@@ -1,5 +1,7 @@
 import { prefer } from "#src/core/inference/find-missing-calls.ts";
 import { appendTo, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import type { PatternTable } from "#src/io/import/collections.ts";
+import { matchRow } from "#src/io/import/collections.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import {
   type Attribute,
@@ -38,7 +40,7 @@ export interface FirewallRule {
 
 const administrationPorts: readonly number[] = [22, 3389];
 const webPorts: readonly number[] = [80, 443, 3000, 8000, 8080, 8443];
-const enginePorts: readonly (readonly [RegExp, number])[] = [
+const enginePorts: PatternTable<number> = [
   [/postgres/, 5432],
   [/mysql|mariadb/, 3306],
   [/redis|valkey/, 6379],
@@ -83,8 +85,7 @@ export function addFirewallLinks(
   const callers = sources.filter(isActive);
   const serving = targets.filter((target) => {
     if (isActive(target)) return target.kind !== "serverless-function" && !sources.includes(target);
-    const port =
-      Number(textOf(target, "port")) || enginePorts.find(([engine]) => engine.test(textOf(target, "engine")))?.[1];
+    const port = Number(textOf(target, "port")) || matchRow(enginePorts, textOf(target, "engine"));
     return !port || allows(port);
   });
   for (const caller of callers)

@@ -1,4 +1,5 @@
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import type { PatternTable } from "#src/io/import/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
@@ -8,7 +9,7 @@ export const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];
 
 /** The values that a provider or its cloud uses for an omitted attribute, by resource type. */
 // biome-ignore format: a table
-const providerDefaults: readonly (readonly [RegExp, Readonly<Record<string, string | number>>])[] = [
+const providerDefaults: PatternTable<Readonly<Record<string, string | number>>> = [
   [/^aws_lambda_function$/, { memory_size: 128, timeout: 3, "ephemeral_storage.size": 512 }],
   [/^aws_lambda_event_source/, { parallelization_factor: 1 }],
   [/^aws_(?:a?lb|elb)$/, { idle_timeout: 60 }],

@@ -1,6 +1,6 @@
 import { prefer } from "#src/core/inference/find-missing-calls.ts";
 import { appendTo, getOrCreate, groupBy, isObject, keyBy, unique } from "#src/core/util/collections.ts";
-import { asList, asRecord, asRecords, asString, asText, type JsonRecord } from "#src/io/import/json-source.ts";
+import { asList, asRecords, asString, asText, fieldAt, type JsonRecord } from "#src/io/import/json-source.ts";
 import { flatten, pathsOf } from "./read-resources.ts";
 import { moduleOf, providerRegion, type Resource } from "./resource.ts";
 
@@ -25,8 +25,6 @@ const maxTargets = 100;
 const referencePattern = /^((?:data\.)?\w+)\.([\w-]+)(?:\["?((?<=")[^"]*|\d+)"?\])?(?:\.([\w-]+))?/;
 const modulePattern = /module\.([\w-]+)(?:\["?((?<=")[^"]*|\d+)"?\])?\./g;
 
-const fieldAt = (value: unknown, ...keys: string[]): unknown =>
-  keys.reduce((inner, key) => asRecord(inner)[key], value);
 const textsOf = (expression: unknown): string[] => asList(fieldAt(expression, "references")).map(asString);
 
 function createScope(call: unknown, index: string, caller?: Scope): Scope {

@@ -1,8 +1,9 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
+import { firstLineOf } from "#src/io/import/graph-reader.ts";
 import type { KeyMove } from "#src/io/import/imported-graph.ts";
 import { asRecord, asRecords, parseJsonDocuments } from "#src/io/import/json-source.ts";
-import { catchReadError, ReadError } from "../workloads/read-error.ts";
+import { catchReadError, ReadError } from "#src/io/import/read-error.ts";
 import { buildGraph } from "./build-graph.ts";
 import { addValueReferences } from "./find-references.ts";
 import { readConfiguration } from "./read-configuration.ts";
@@ -32,6 +33,6 @@ export const readGraph: GraphReader = ({ files }) =>
       resources.length === 0
         ? "The file has no resources, so run “terraform show -json” on a plan or state that has some."
         : "The file has no servers, data stores, or other resources that serve requests.",
-      { file: files[0].path, line: 1 },
+      firstLineOf(files[0]),
     );
   });

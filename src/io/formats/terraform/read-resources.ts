@@ -13,7 +13,7 @@ import {
   type JsonRecord,
 } from "#src/io/import/json-source.ts";
 import { createLineCounter } from "#src/io/import/line-counter.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { type Attribute, type Resource, withoutIndexes } from "./resource.ts";
 import { findResourceType, machineType } from "./resource-types.ts";
 

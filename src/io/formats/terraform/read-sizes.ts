@@ -1,5 +1,7 @@
 import { definedFields, descending, maxOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import type { PatternTable } from "#src/io/import/collections.ts";
+import { matchRow } from "#src/io/import/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import { gibibyte, type LimitReader, mebibyte } from "./limit-reader.ts";
@@ -29,25 +31,25 @@ const memoryPaths = `memory_size memory available_memory_mb service_config.avail
   instance_configuration.memory node_config.memory_size_mb template.containers.resources.limits.memory
   template.spec.containers.resources.limits.memory template.container.memory`;
 
-const hostingTypes: Readonly<Record<string, RegExp>> = {
-  rds: /^aws_db_instance/,
-  aurora: /^aws_rds_cluster/,
-  documentdb: /^aws_docdb/,
-  neptune: /^aws_neptune/,
-  elasticache: /^aws_elasticache_(?!serverless)/,
-  memorydb: /^aws_memorydb/,
-  msk: /^aws_msk_cluster/,
-  "amazon-mq": /^aws_mq/,
-  "opensearch-service": /^aws_\w+search_domain/,
-  "app-runner": /^aws_apprunner/,
-  "cloud-sql": /^google_sql/,
-  alloydb: /^google_alloydb/,
-  memorystore: /^google_redis_instance/,
-  "azure-sql": /^azurerm_(?:ms)?sql/,
-  "azure-database": /^azurerm_(?:postgresql|mysql|mariadb)/,
-  "azure-cache": /^azurerm_redis_cache/,
-  "container-apps": /^azurerm_container_app/,
-};
+const hostingTypes: PatternTable = [
+  [/^aws_db_instance/, "rds"],
+  [/^aws_rds_cluster/, "aurora"],
+  [/^aws_docdb/, "documentdb"],
+  [/^aws_neptune/, "neptune"],
+  [/^aws_elasticache_(?!serverless)/, "elasticache"],
+  [/^aws_memorydb/, "memorydb"],
+  [/^aws_msk_cluster/, "msk"],
+  [/^aws_mq/, "amazon-mq"],
+  [/^aws_\w+search_domain/, "opensearch-service"],
+  [/^aws_apprunner/, "app-runner"],
+  [/^google_sql/, "cloud-sql"],
+  [/^google_alloydb/, "alloydb"],
+  [/^google_redis_instance/, "memorystore"],
+  [/^azurerm_(?:ms)?sql/, "azure-sql"],
+  [/^azurerm_(?:postgresql|mysql|mariadb)/, "azure-database"],
+  [/^azurerm_redis_cache/, "azure-cache"],
+  [/^azurerm_container_app/, "container-apps"],
+];
 
 type OptionalSizes = { readonly [Key in keyof ImportedSizes]?: ImportedSizes[Key] | undefined };
 
@@ -159,7 +161,7 @@ function readHosting(type: string, read: LimitReader): string | undefined {
   if (read.text("storage_type") === "aurora-iopt1") return "aurora-io-optimized";
   if (read.text("db_cluster_instance_class")) return "rds";
   if (read.text("tier") === "STANDARD_HA") return "memorystore-standard";
-  return Object.keys(hostingTypes).find((id) => hostingTypes[id]?.test(type));
+  return matchRow(hostingTypes, type);
 }
 
 function readCounts({ type, tier, kind, copies }: Component, read: LimitReader): OptionalSizes {

@@ -1,8 +1,8 @@
 import { definedFields, groupBy, lookUpAll } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import { type Access, isPublic } from "#src/io/import/evidence.ts";
 import { buildGraph, type WorkloadGraph } from "../workloads/build-graph.ts";
-import { indexBy } from "../workloads/collections.ts";
 import { findProvider } from "../workloads/find-externals.ts";
 import { ReadBudget } from "../workloads/read-budget.ts";
 import { type AddressResolver, emptySettings, type Workload } from "../workloads/workload.ts";

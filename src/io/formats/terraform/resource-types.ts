@@ -1,4 +1,6 @@
 import { definedFields } from "#src/core/util/collections.ts";
+import type { PatternTable } from "../../import/collections.ts";
+import { matchRow } from "../../import/collections.ts";
 
 /** Requests flow from lower to higher tiers, whichever of two resources refers to the other. */
 export const tiers = { dns: 0, firewall: 1, cdn: 2, gateway: 3, balancer: 4, compute: 5, proxy: 6, data: 7 } as const;
@@ -215,7 +217,7 @@ function compile(pattern: string): RegExp {
 
 const tierNames = Object.keys(tiers) as readonly TierName[];
 
-const rows: readonly (readonly [RegExp, ResourceType])[] = tierNames.flatMap((name) => [
+const rows: PatternTable<ResourceType> = tierNames.flatMap((name) => [
   ...components[name].map(
     ([pattern, kind, product = ""]) => [compile(pattern), { tier: tiers[name], depth: 0, kind, product }] as const,
   ),
@@ -224,7 +226,7 @@ const rows: readonly (readonly [RegExp, ResourceType])[] = tierNames.flatMap((na
 
 /** Returns how a type takes part in the architecture, or undefined if it doesn't. */
 export function findResourceType(type: string): ResourceType | undefined {
-  const row = rows.find(([pattern]) => pattern.test(type))?.[1];
+  const row = matchRow(rows, type);
   const [, kind, product, foldsInto] = standIns.find(([pattern]) => pattern.test(type)) ?? [];
   return row && { ...row, ...definedFields({ kind, product, foldsInto }) };
 }

@@ -1,5 +1,5 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { addTo, descending, getOrCreate, sum, sumBy } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, groupBy, sum, sumBy } from "#src/core/util/collections.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { explicitOperation, isGeneric, isPost, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
@@ -42,10 +42,9 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     if (merged === undefined) journeys.set(key, { ...group, key, operation, ...(index >= maxJourneys && { name }) });
     else for (const request of group.requests) merged.requests.push(request);
   }
-  const uses = new Map<string, number>();
-  for (const { name } of journeys.values()) addTo(uses, name, 1);
+  const byName = groupBy(journeys.values(), ({ name }) => name);
   return [...journeys.values()].map((journey) =>
-    uses.get(journey.name) === 1 ? journey : { ...journey, name: `${journey.name} (${journey.root.name})` },
+    byName.get(journey.name)?.length === 1 ? journey : { ...journey, name: `${journey.name} (${journey.root.name})` },
   );
 }
 

@@ -1,4 +1,4 @@
-import { ascending, lookUpAll } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, groupBy, lookUpAll } from "#src/core/util/collections.ts";
 import { messagingStepOf } from "./operations.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 
@@ -39,7 +39,7 @@ function deduplicate(spans: readonly Span[]): { nodes: SpanNode[]; byId: Readonl
   const unique = new Map<string, SpanNode>();
   for (const span of spans) {
     const key = span.kind === "server" ? `${span.id} server` : span.id;
-    if (!unique.has(key)) unique.set(key, { span, parent: null, children: [] });
+    getOrCreate(unique, key, () => ({ span, parent: null, children: [] }));
   }
   const byId = new Map<string, SpanNode>();
   for (const node of unique.values()) {
@@ -65,14 +65,11 @@ function adoptOrphans(nodes: readonly SpanNode[]): void {
   const orphans = nodes.filter(({ span, parent }) => parent === null && span.parentId !== null && !isEntry(span));
   if (orphans.length === 0) return;
   const keyOf = ({ traceId, service }: Span): string => `${traceId} ${service}`;
-  const entries = new Map<string, SpanNode[]>(orphans.map(({ span }) => [keyOf(span), []]));
-  for (const node of nodes) {
-    const candidates = isEntry(node.span) || node.span.parentId === null ? entries.get(keyOf(node.span)) : undefined;
-    if (candidates !== undefined && candidates.length < maxAdoptionCandidates) candidates.push(node);
-  }
+  const hosts = nodes.filter(({ span }) => isEntry(span) || span.parentId === null);
+  const entries = groupBy(hosts, ({ span }) => keyOf(span));
   for (const orphan of orphans) {
     const { startMs } = orphan.span;
-    const candidates = entries.get(keyOf(orphan.span));
+    const candidates = entries.get(keyOf(orphan.span))?.slice(0, maxAdoptionCandidates);
     orphan.parent = candidates?.find(({ span }) => span.startMs <= startMs && startMs <= endOf(span)) ?? null;
   }
 }

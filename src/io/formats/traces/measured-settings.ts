@@ -118,7 +118,7 @@ function callsPerVisit({ visits }: ComponentTally, { byJourney }: ConnectionTall
 function concurrencyOf({ uses }: ConnectionTally): number {
   const repeated = uses.filter(({ calls }) => calls > 1);
   const limited = repeated.filter(({ calls, overlap }) => overlap < calls);
-  const overlaps = (limited.length > repeated.length / 2 ? limited : repeated).map(({ overlap }) => overlap);
-  const typical = limited.length > repeated.length / 2 ? overlaps.length >> 1 : overlaps.length - 1;
-  return Math.min(maxConcurrentCalls, overlaps.sort((a, b) => a - b)[typical] ?? 1);
+  const isLimited = limited.length > repeated.length / 2;
+  const overlaps = (isLimited ? limited : repeated).map(({ overlap }) => overlap).sort((a, b) => a - b);
+  return Math.min(maxConcurrentCalls, overlaps.at(isLimited ? overlaps.length >> 1 : -1) ?? 1);
 }

@@ -4,6 +4,7 @@ import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { indexLines, parseJsonDocuments } from "#src/io/import/json-source.ts";
 import { publicAccess } from "../../import/evidence.ts";
+import { firstLineOf } from "../../import/graph-reader.ts";
 import { graphFromSpans } from "./graph-from-spans.ts";
 import { roundMeasurement } from "./measured-settings.ts";
 import { type Dependency, readSpans, type TraceContents } from "./read-spans.ts";
@@ -21,7 +22,7 @@ export const readGraph: GraphReader = ({ files }) => {
     if (spans.length > 0) return succeed(graphFromSpans(spans));
     return fail({
       message: "The file has no spans with an ID and a start time.",
-      at: { file: files[0].path, line: 1 },
+      at: firstLineOf(files[0]),
     });
   }
   const lines = files.map((file) => indexLines(file, /"(?:parent|child)"\s*:\s*"([^"]{1,100})"/g));

@@ -1,8 +1,17 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { matchRow } from "#src/io/import/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
-import { asNumber, asRecord, asRecords, asText, indexLines, type JsonRecord } from "#src/io/import/json-source.ts";
+import {
+  asNumber,
+  asRecord,
+  asRecords,
+  asString,
+  asText,
+  indexLines,
+  type JsonRecord,
+} from "#src/io/import/json-source.ts";
 import { type Attributes, attributeOf, type Span, type SpanKind } from "./span.ts";
 
 /** One row of Jaeger's dependency list. */
@@ -53,7 +62,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
     const [id, startMs] = [asText(span["spanID"]), toMs(span["startTime"], microsPerMs)];
     if (id === undefined || startMs === undefined) continue;
     const traceId = normalizeId(span["traceID"] ?? trace["traceID"]);
-    const emitter = asRecord(span["process"] ?? asRecord(trace["processes"])[asText(span["processID"]) ?? ""]);
+    const emitter = asRecord(span["process"] ?? asRecord(trace["processes"])[asString(span["processID"])]);
     const resource = getOrCreate(resources, emitter, () => readAttributes(emitter["tags"]));
     const attributes = readAttributes(span["tags"]);
     const references = asRecords(span["references"]).map((reference) => ({
@@ -69,7 +78,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
       isFollower: parent?.isFollower ?? false,
       linkedIds: references.flatMap((reference) => (reference === parent ? [] : (reference.id ?? []))),
       service: serviceName(emitter["serviceName"]) ?? unknownService,
-      name: asText(span["operationName"]) ?? "",
+      name: asString(span["operationName"]),
       kind: readKind(attributes.get("span.kind")),
       startMs,
       durationMs: toMs(span["duration"], microsPerMs) ?? 0,
@@ -87,7 +96,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
 
 function readOtlpResource(batch: JsonRecord, locations: Locations, spans: Span[]): void {
   const scopes = scopeKeys.flatMap((key) => asRecords(batch[key]));
-  if (scopes.length === 0) return;
+
   const resource = readAttributes(asRecord(batch["resource"])["attributes"]);
   const service = serviceName(resource.get("service.name")) ?? unknownService;
   for (const span of scopes.flatMap((scope) => asRecords(scope["spans"]))) {
@@ -107,7 +116,7 @@ function readOtlpResource(batch: JsonRecord, locations: Locations, spans: Span[]
         (link) => spanKey(normalizeId(link["traceId"] ?? link["trace_id"]), link["spanId"] ?? link["span_id"]) ?? [],
       ),
       service,
-      name: asText(span["name"]) ?? "",
+      name: asString(span["name"]),
       kind: readKind(span["kind"]),
       startMs,
       durationMs: Math.max(0, endMs - startMs),
@@ -134,7 +143,7 @@ function toMs(value: unknown, unitsPerMs: number): number | undefined {
 
 /** Exporters disagree on the case and leading zeros of hex IDs. Tempo's base64 IDs stay as they are. */
 function normalizeId(value: unknown): string {
-  const id = asText(value) ?? "";
+  const id = asString(value);
   return /^[\da-f]+$/i.test(id) ? id.toLowerCase().replace(/^0+/, "") : id;
 }
 
@@ -188,6 +197,6 @@ function isError(attributes: Attributes, isMarked: boolean): boolean {
   const rpcCode = attributeOf(attributes, "rpc.response.status_code", "rpc.status_code", system ? "error.type" : "");
   const code = attributeOf(attributes, ...grpcKeys) ?? (/grpc|connect/.test(system ?? "grpc") ? rpcCode : undefined);
   const httpStatus = asNumber(attributeOf(attributes, "http.response.status_code", "http.status_code")) ?? 0;
-  const status = (code && grpcCodes.find(([pattern]) => pattern.test(code))?.[1]) || httpStatus;
+  const status = (code && matchRow(grpcCodes, code)) || httpStatus;
   return status >= 500 || (isMarked && (status < 400 || status === 408 || status === 429));
 }

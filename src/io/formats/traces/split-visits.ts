@@ -39,82 +39,80 @@ export type TracedRequest = readonly [Visit, ...Visit[]];
 
 /** Splits each tree of spans into visits. */
 export function splitVisits(roots: readonly SpanNode[]): readonly TracedRequest[] {
-  const splitter = new VisitSplitter([...reachableFrom(roots, ({ children }) => children)]);
+  const nodes = [...reachableFrom(roots, ({ children }) => children)];
+  const [components, peers] = [new TracedComponents(nodes), findPeers(nodes)];
   // Jaeger tags only the first span of a trace, so an orphan uses that span's rate.
   const rates = new Map(roots.flatMap(({ span }) => (span.samplingRate ? [[span.traceId, span.samplingRate]] : [])));
-  return roots.map((root) => splitter.split(root, root.span.samplingRate ?? rates.get(root.span.traceId) ?? 1));
+  return roots.map((root) =>
+    splitRequest(root, root.span.samplingRate ?? rates.get(root.span.traceId) ?? 1, components, peers),
+  );
 }
 
 /** How directly a span shows a call's target. If spans nest, as a driver does in an ORM, the most direct one counts. */
 const evidence = { none: 0, address: 1, product: 2, remoteSpan: 3 } as const;
 
-class VisitSplitter {
-  private readonly components: TracedComponents;
-  /** The spans that stand for a call to a peer. */
-  private readonly peers = new Map<SpanNode, Peer>();
-  private weight = 1;
-  private visits: Visit[] = [];
-  private pending: { readonly entry: SpanNode; readonly visit: Visit }[] = [];
-
-  /** `nodes` must list parents before their children. */
-  constructor(nodes: readonly SpanNode[]) {
-    this.components = new TracedComponents(nodes);
-    const evidenceBelow = new Map<SpanNode | null, number>();
-    for (const node of nodes.toReversed()) {
-      // Some tracers report a database as a service of its own, with client spans that name that service as the peer.
-      const peer = node.parent !== null && isEntry(node) ? null : peerOf(node.span);
-      const own = peer === null ? evidence.none : peer.isTyped ? evidence.product : evidence.address;
-      const below = evidenceBelow.get(node) ?? evidence.none;
-      if (peer !== null && own > below) this.peers.set(node, peer);
-      // A consumer is behind the broker, so it doesn't replace the broker as the target.
-      const remote = node.span.kind === "consumer" ? evidence.none : evidence.remoteSpan;
-      const total = isEntry(node) ? remote : Math.max(own, below);
-      evidenceBelow.set(node.parent, Math.max(total, evidenceBelow.get(node.parent) ?? evidence.none));
-    }
+/** Returns the spans that stand for a call to a peer. `nodes` must list parents before their children. */
+function findPeers(nodes: readonly SpanNode[]): ReadonlyMap<SpanNode, Peer> {
+  const peers = new Map<SpanNode, Peer>();
+  const evidenceBelow = new Map<SpanNode | null, number>();
+  for (const node of nodes.toReversed()) {
+    // Some tracers report a database as a service of its own, with client spans that name that service as the peer.
+    const peer = node.parent !== null && isEntry(node) ? null : peerOf(node.span);
+    const own = peer === null ? evidence.none : peer.isTyped ? evidence.product : evidence.address;
+    const below = evidenceBelow.get(node) ?? evidence.none;
+    if (peer !== null && own > below) peers.set(node, peer);
+    // A consumer is behind the broker, so it doesn't replace the broker as the target.
+    const remote = node.span.kind === "consumer" ? evidence.none : evidence.remoteSpan;
+    const total = isEntry(node) ? remote : Math.max(own, below);
+    evidenceBelow.set(node.parent, Math.max(total, evidenceBelow.get(node.parent) ?? evidence.none));
   }
+  return peers;
+}
 
-  split(root: SpanNode, samplingRate: number): TracedRequest {
-    [this.visits, this.pending, this.weight] = [[], [], roundToDigits(1 / samplingRate, 4)];
-    const first = this.deliver(root, null) ?? this.enter(root);
-    // Use a work list, because a trace can be deeper than the call stack.
-    for (const { entry, visit } of this.pending) this.findCalls(entry, visit);
-    return [first, ...this.visits.filter((visit) => visit !== first)];
-  }
+function splitRequest(
+  root: SpanNode,
+  samplingRate: number,
+  components: TracedComponents,
+  peers: ReadonlyMap<SpanNode, Peer>,
+): TracedRequest {
+  const weight = roundToDigits(1 / samplingRate, 4);
+  const visits: Visit[] = [];
+  const pending: { readonly entry: SpanNode; readonly visit: Visit }[] = [];
 
-  private add(component: TracedComponent, span: Span, selfMs: number | null, isError: boolean): Visit {
-    const visit = { component, span, selfMs, isError, weight: this.weight, calls: [] };
-    this.visits.push(visit);
+  function add(component: TracedComponent, span: Span, selfMs: number | null, isError: boolean): Visit {
+    const visit = { component, span, selfMs, isError, weight, calls: [] };
+    visits.push(visit);
     return visit;
   }
 
-  private enter(entry: SpanNode): Visit {
+  function enter(entry: SpanNode): Visit {
     const { span } = entry;
-    const visit = this.add(this.components.service(span.service, span), span, null, span.isError);
-    this.pending.push({ entry, visit });
+    const visit = add(components.service(span.service, span), span, null, span.isError);
+    pending.push({ entry, visit });
     return visit;
   }
 
   /** Adds a consumer behind the broker that its producer or its own span names. Null if neither names one. */
-  private deliver(consumer: SpanNode, sentTo: Visit | null): Visit | null {
+  function deliver(consumer: SpanNode, sentTo: Visit | null): Visit | null {
     const { span } = consumer;
     const peer = span.kind === "consumer" ? brokerOf(span) : null;
-    const broker = sentTo ?? (peer === null ? null : this.add(this.components.peer(peer, span), span, null, false));
-    broker?.calls.push({ ...callAt(span, this.enter(consumer)), isAsync: true, topic: topicOf(span) });
+    const broker = sentTo ?? (peer === null ? null : add(components.peer(peer, span), span, null, false));
+    broker?.calls.push({ ...callAt(span, enter(consumer)), isAsync: true, topic: topicOf(span) });
     return broker;
   }
 
-  private findCalls(entry: SpanNode, visit: Visit): void {
+  function findCalls(entry: SpanNode, visit: Visit): void {
     const steps = [{ node: entry, isDetached: false, isInPeer: false, sentTo: null as Visit | null }];
     for (const step of steps) {
       const { node, isDetached, isInPeer } = step;
       const { span } = node;
-      const peer = isInPeer ? undefined : this.peers.get(node);
+      const peer = isInPeer ? undefined : peers.get(node);
       const isAsync = isDetached || (node !== entry && outlasts(span, entry.span));
       let { sentTo } = step;
-      const component = peer === undefined ? undefined : this.components.peer(peer, span);
+      const component = peer === undefined ? undefined : components.peer(peer, span);
       if (peer !== undefined && component !== undefined && component !== visit.component) {
         // A service's own spans measure it better than a call whose server span is missing.
-        const target = this.add(component, span, component.peer === null ? null : span.durationMs, span.isError);
+        const target = add(component, span, component.peer === null ? null : span.durationMs, span.isError);
         const isMessage = brokerOf(span) !== null;
         if (isMessage) sentTo = target;
         const operation = isMessage ? "write" : peer.isTyped ? explicitOperation(span) : null;
@@ -123,8 +121,8 @@ class VisitSplitter {
       const below = { isInPeer: isInPeer || peer !== undefined, sentTo };
       for (const child of node.children) {
         if (!isEntry(child)) steps.push({ node: child, isDetached: isAsync || child.span.isFollower, ...below });
-        else if (child.span.kind === "consumer" && sentTo !== null) this.deliver(child, sentTo);
-        else visit.calls.push(this.callRemote(node, child, isAsync));
+        else if (child.span.kind === "consumer" && sentTo !== null) deliver(child, sentTo);
+        else visit.calls.push(callRemote(node, child, isAsync));
       }
     }
     const waits = visit.calls.flatMap(({ isAsync, startMs, endMs }) =>
@@ -134,9 +132,9 @@ class VisitSplitter {
   }
 
   /** Compares only durations across processes, and never timestamps, so clock skew has no effect. */
-  private callRemote(parent: SpanNode, child: SpanNode, isDetached: boolean): Call {
+  function callRemote(parent: SpanNode, child: SpanNode, isDetached: boolean): Call {
     const [caller, callee] = [parent.span, child.span];
-    const broker = this.deliver(child, null);
+    const broker = deliver(child, null);
     if (broker !== null)
       return {
         ...callAt(caller, broker),
@@ -145,7 +143,7 @@ class VisitSplitter {
         operation: "write",
         topic: topicOf(callee),
       };
-    const call = callAt(callee, this.enter(child));
+    const call = callAt(callee, enter(child));
     const isAsync =
       isDetached ||
       callee.isFollower ||
@@ -159,6 +157,11 @@ class VisitSplitter {
     const startMs = Math.max(caller.startMs, Math.min(callee.startMs, endOf(caller) - callee.durationMs));
     return { ...call, startMs, endMs: startMs + callee.durationMs, isAsync };
   }
+
+  const first = deliver(root, null) ?? enter(root);
+  // Use a work list, because a trace can be deeper than the call stack.
+  for (const { entry, visit } of pending) findCalls(entry, visit);
+  return [first, ...visits.filter((visit) => visit !== first)];
 }
 
 /** A callee that takes more than this multiple of its caller's time continues after the response. */

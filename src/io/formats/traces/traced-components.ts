@@ -49,7 +49,7 @@ export class TracedComponents {
     const service = explicit.isTyped
       ? null
       : (this.serviceNames.get(`@${hostOf(span)}`) ?? this.serviceNames.get(explicit.name.toLowerCase()));
-    if (service !== null && service !== undefined) return this.service(service, span);
+    if (typeof service === "string") return this.service(service, span);
     // Drivers leave the database's name out of some spans, such as those for connecting.
     const server = this.servers.get(span) ?? explicit;
     const peer = (!deploymentOf(server) && this.deploymentByCaller.get(`${span.service} ${server.name}`)) || server;
@@ -57,8 +57,7 @@ export class TracedComponents {
     if (siblings.length < 2 || deploymentOf(peer) === "")
       return this.intern({ key: `peer:${peer.name}`, name: peer.name, peer, at: span.at });
     const key = `peer:${peer.name} ${deploymentOf(peer)}`;
-    const known = this.byKey.get(key);
-    if (known !== undefined) return known;
+
     const isUnique =
       peer.namespace !== "" && siblings.filter(({ namespace }) => namespace === peer.namespace).length < 2;
     const label = isUnique ? peer.namespace : peer.host.replace(/\.[^:]*/, "") || peer.namespace;

@@ -1,4 +1,4 @@
-import { matchRow, type PatternTable } from "./collections.ts";
+import { matchRow, type PatternTable } from "../../import/collections.ts";
 import type { Address } from "./workload.ts";
 
 /** The patterns match a URL's scheme or a default port. */

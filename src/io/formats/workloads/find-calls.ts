@@ -1,8 +1,8 @@
 import { hasTier, isApplication, isBackingService } from "#src/core/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { indexBy } from "../../import/collections.ts";
 import { browserVariables } from "../../import/flow/infer-types.ts";
 import { productOfProtocol } from "./address-products.ts";
-import { indexBy } from "./collections.ts";
 import {
   bucketNames,
   findAddresses,

@@ -3,10 +3,10 @@ import { limits } from "#src/core/design/limits.ts";
 import { subjectOf } from "#src/core/inference/find-missing-calls.ts";
 import { hasTier, isApplication, isBackingService, tierOfKind } from "#src/core/inference/tiers.ts";
 import { definedFields, getOrCreate, onlyItem } from "#src/core/util/collections.ts";
+import { indexBy } from "#src/io/import/collections.ts";
 import { publicUrlNames } from "#src/io/import/evidence.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
 import { productOfAddress, productOfProtocol } from "./address-products.ts";
-import { indexBy } from "./collections.ts";
 import { bucketNames, isAddressName, queueNames } from "./find-addresses.ts";
 import type { UnresolvedAddress } from "./find-calls.ts";
 import {

@@ -1,3 +1,4 @@
+import type { PatternTable } from "../../import/collections.ts";
 import { commandOf, type Workload } from "./workload.ts";
 
 export interface Program {
@@ -17,7 +18,7 @@ const server = (product: string): Program => ({ kind: "service", product });
 const celeryWorker = /\bcelery\b.*(?<! -A| --app) worker\b|celery-?worker/;
 
 /** The first match wins, so servers precede the runtimes that start them. */
-const programs: readonly (readonly [RegExp, Program])[] = [
+const programs: PatternTable<Program> = [
   [celeryWorker, { kind: "worker", product: "Celery" }],
   [/\bcelery\b.* beat\b|celery-?beat/, { kind: "task-scheduler", product: "Celery beat" }],
   [/\bsidekiq\b/, { kind: "worker", product: "Sidekiq" }],

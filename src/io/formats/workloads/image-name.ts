@@ -1,5 +1,5 @@
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
-import { matchRow, type PatternTable } from "./collections.ts";
+import { matchRow, type PatternTable } from "../../import/collections.ts";
 
 interface ImageName {
   /** The last path segment, such as "server" in "mcr.microsoft.com/mssql/server:2022". */

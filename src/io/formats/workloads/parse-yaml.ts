@@ -1,8 +1,8 @@
 import { Composer, type CST, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, type ParsedNode, Parser } from "yaml";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import type { ReadBudget } from "./read-budget.ts";
-import { ReadError } from "./read-error.ts";
 import { itemsAt, type YamlNode } from "./yaml-node.ts";
 
 const maxDepth = 64;

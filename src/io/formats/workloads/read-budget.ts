@@ -1,5 +1,5 @@
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
-import { ReadError } from "./read-error.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 
 /** Parse time and memory grow with the number of tokens. A line of a typical manifest has about seven. */
 const maxTokens = 400_000;

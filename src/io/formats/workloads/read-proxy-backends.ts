@@ -1,9 +1,9 @@
 import { groupBy, mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
+import { catchReadError } from "../../import/read-error.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import { parseDurationMs, parseWhole } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
-import { catchReadError } from "./read-error.ts";
 import type { Backend, SourceText, Workload } from "./workload.ts";
 import type { Option, WorkloadOptions } from "./workload-options.ts";
 import { collect, countAt, fieldsAt, textAt } from "./yaml-node.ts";

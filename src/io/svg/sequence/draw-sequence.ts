@@ -20,7 +20,7 @@ import { ascending } from "#src/core/util/collections.ts";
 import { findLogo, type Logos } from "../../logos/find-logo.ts";
 import { type DrawnCard, defineLogos, drawTile } from "../draw-tile.ts";
 import { svgRoot } from "../svg-root.ts";
-import { baselineAt, num, svgRect, svgText } from "../svg-text.ts";
+import { baselineAt, num, svgPill, svgRect, svgText } from "../svg-text.ts";
 import { drawLatencies, drawLatencyHeader } from "./draw-latencies.ts";
 
 interface SequenceStyle {
@@ -165,16 +165,10 @@ function drawFrame({ type, box, titles, dividers }: SequenceFrame, palette: Diag
 function drawRow(row: SequenceRow, layout: SequenceLayout, palette: DiagramPalette): string {
   const { size } = sequenceFonts.title;
   const width = Math.max(24, textWidth(row.number, size, 600) + 12);
-  const y = row.arrow.y - 7;
+  const badge = { x: layout.numberX - width / 2, y: row.arrow.y - 16, width, height: 18 };
   const isDashed = row.hops.some(({ mode }) => mode !== "sync");
   return [
-    svgRect({ x: layout.numberX - width / 2, y: y - 9, width, height: 18 }, 9, `fill="${palette.brand}"`),
-    svgText(layout.numberX, baselineAt(y, size), row.number, {
-      size,
-      ink: palette.onBrand,
-      isStrong: true,
-      align: "middle",
-    }),
+    svgPill(badge, `fill="${palette.brand}"`, row.number, { size, ink: palette.onBrand, isStrong: true }),
     drawText(row.labelBlock, sequenceFonts.label, palette.ink),
     drawArrow(row.arrow, layout, palette.brand, isDashed),
     ...row.chips.map((chip) => drawChip(chip, layout.isEditable, palette)),

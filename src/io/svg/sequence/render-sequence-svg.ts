@@ -3,12 +3,13 @@ import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts
 import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { expandBox } from "#src/core/design/geometry/box.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
 import type { RenderOptions } from "../render-svg.ts";
-import { svgRoot } from "../svg-root.ts";
+import { backdropOf, svgRoot } from "../svg-root.ts";
 import { escapeXml, svgRect } from "../svg-text.ts";
 import { drawSequence } from "./draw-sequence.ts";
 
@@ -38,15 +39,10 @@ export function renderJourneySvg(
 export function renderSequenceSvg(design: Design, layout: SequenceLayout, options: SequenceImageOptions): string {
   const { theme, background, title = "", margin = 24 } = options;
   const palette = palettes[theme];
-  const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
+  const backdrop = backdropOf(palette, background);
   const panel = { x: 0, y: 0, width: layout.width, height: layout.height };
   const { svg: heading, bounds } = drawTitleAndLegend(panel, title, [], backdrop);
-  const view = {
-    x: -margin,
-    y: bounds.y - margin,
-    width: bounds.width + 2 * margin,
-    height: bounds.height + 2 * margin,
-  };
+  const view = expandBox(bounds, margin);
   const { logos, grid, header, body, latencyHeader, latency } = drawSequence(design, layout, options);
   const svg = [
     svgRoot(view, options.name),

@@ -19,3 +19,6 @@ export function catchReadError<Value>(read: () => Value): Result<Value, ImportWa
     throw error;
   }
 }
+
+/** For a parser that has only the text. Its caller adds the file. */
+export const errorOnLine = (message: string, line = 1): ReadError => new ReadError(message, { file: "", line });

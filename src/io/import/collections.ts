@@ -15,8 +15,8 @@ export function indexBy<Item, Key>(
 }
 
 /** Returns the value of the first row whose pattern matches. */
-export function matchRow(table: PatternTable, text = ""): string | undefined {
+export function matchRow<Value>(table: PatternTable<Value>, text = ""): Value | undefined {
   return table.find(([pattern]) => pattern.test(text))?.[1];
 }
 
-export type PatternTable = readonly (readonly [RegExp, string])[];
+export type PatternTable<Value = string> = readonly (readonly [RegExp, Value])[];
