@@ -6,8 +6,6 @@ import { Home } from "#src/editor/home/home.tsx";
 import { closePrintPage, usePrintPreview } from "#src/editor/shared/print-preview.ts";
 import { themeChoice } from "#src/editor/shared/theme-choice.ts";
 import { supportBrowserTranslation } from "#src/editor/widgets/browser-translation.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { applyTheme } from "#src/editor/widgets/theme.ts";
@@ -19,8 +17,9 @@ import { FailureScreen } from "./failure-screen.tsx";
 import { PastInterviewsHost } from "./interview/past-interviews-host.tsx";
 import { startExercise } from "./interview/start-exercise.ts";
 import { LoadFailureNotice } from "./load-failure-notice.tsx";
-import { goHome, hashOf, navigate, useRoute } from "./route.ts";
+import { goHome, hashOf, navigate, type Route, useRoute } from "./route.ts";
 import { analyze, flushWhenHidden, health, lock, openAsNew, snoozeBackupReminder, storage } from "./services.ts";
+import { StatusScreen } from "./status-screen.tsx";
 import { useBackups } from "./use-backups.tsx";
 import { useFileImport } from "./use-file-import.tsx";
 import { useOffline } from "./use-offline.ts";
@@ -58,12 +57,10 @@ function lazyScreen<Props extends object>(load: () => Promise<ComponentType<Prop
 
 function FailedScreen() {
   return (
-    <main className={styles["opening"]}>
-      <EmptyState title="This page didn't load" actions={<Button onClick={goHome}>All designs</Button>}>
-        Your designs are still in this browser. Reload the page to open it.
-      </EmptyState>
+    <StatusScreen title="This page didn't load">
+      Your designs are still in this browser. Reload the page to open it.
       <FailedOverlay />
-    </main>
+    </StatusScreen>
   );
 }
 
@@ -125,13 +122,9 @@ function Application() {
           <StartScreen key={route.practiceQuestion} invitation={route.practiceQuestion} onOpenFile={chooseFiles} />
         </Suspense>
       )}
-      {route.screen === "fidelity" && (
-        <Suspense fallback={renderLoading("Loading page…")}>
-          <FidelityPage onHome={goHome} />
-        </Suspense>
-      )}
-      {route.screen === "design" && (
-        <Suspense fallback={renderLoading("Loading design…")}>
+      <Suspense key={route.screen} fallback={renderLoading(loadingSubjects[route.screen])}>
+        {route.screen === "fidelity" && <FidelityPage onHome={goHome} />}
+        {route.screen === "design" && (
           <EditorScreen
             key={route.id}
             id={route.id}
@@ -140,35 +133,19 @@ function Application() {
             onOpenFile={chooseFiles}
             onSaveBackup={backups.save}
           />
-        </Suspense>
-      )}
-      <Suspense fallback={renderLoading("Loading interview…")}>
+        )}
         {route.screen === "interview" && (
           <InterviewScreen key={hashOf(route)} id={route.id} isConsole={route.isConsole === true} />
         )}
         {route.screen === "join" && <JoinScreen link={route} />}
-      </Suspense>
-      {route.screen === "manual" && (
-        <Suspense fallback={renderLoading("Loading page…")}>
-          <ManualPage key={route.page} name={route.page} onHome={goHome} />
-        </Suspense>
-      )}
-      {route.screen === "shared" && (
-        <Suspense fallback={renderLoading("Loading shared design…")}>
-          <SharedScreen key={route.data} data={route.data} />
-        </Suspense>
-      )}
-      {route.screen === "together" && (
-        <Suspense fallback={renderLoading("Loading invitation…")}>
-          <GuestScreen key={route.data} data={route.data} />
-        </Suspense>
-      )}
-      {route.screen === "on-call" && (
-        <Suspense fallback={renderLoading("Loading design…")}>
+        {route.screen === "manual" && <ManualPage key={route.page} name={route.page} onHome={goHome} />}
+        {route.screen === "shared" && <SharedScreen key={route.data} data={route.data} />}
+        {route.screen === "together" && <GuestScreen key={route.data} data={route.data} />}
+        {route.screen === "on-call" && (
           <OnCallScreen key={`${route.id} ${route.seed}`} id={route.id} seed={route.seed} />
-        </Suspense>
-      )}
-      <Suspense>{route.screen === "watch" && <WatchScreen key={route.token} token={route.token} />}</Suspense>
+        )}
+        {route.screen === "watch" && <WatchScreen key={route.token} token={route.token} />}
+      </Suspense>
       <Suspense>{printing !== null && <PrintPage {...printing} />}</Suspense>
       {element}
       {backups.element}
@@ -176,6 +153,17 @@ function Application() {
   );
 }
 
-function renderLoading(text: string): ReactNode {
-  return <div className={styles["opening"]}>{text}</div>;
+const loadingSubjects: Partial<Record<Route["screen"], string>> = {
+  fidelity: "page",
+  manual: "page",
+  design: "design",
+  "on-call": "design",
+  interview: "interview",
+  join: "interview",
+  shared: "shared design",
+  together: "invitation",
+};
+
+function renderLoading(subject: string | undefined): ReactNode {
+  return subject && <div className={styles["opening"]}>{`Loading ${subject}…`}</div>;
 }

@@ -1,25 +1,26 @@
-import { Suspense, useEffect, useMemo, useState } from "react";
+import { Suspense, useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
+import { succeed } from "#src/core/util/result.ts";
 import { describeExportError } from "#src/editor/export/describe-export-error.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
-import { type Action, type ActionRegistry, createActionRegistry } from "#src/editor/session/actions.ts";
+import { type Action, createActionRegistry } from "#src/editor/session/actions.ts";
 import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
-import type { StorageError } from "#src/editor/session/ports.ts";
+import type { StorageResult } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { matchesWhatIf } from "#src/editor/session/simulation-controller.ts";
 import { styleActions } from "#src/editor/session/style-actions.ts";
+import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { QuestionActions } from "#src/editor/shared/question-actions.ts";
-import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { Shell } from "#src/editor/shell/shell.tsx";
 import { shareDialogSlice, showDrill, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { type OpenEditor, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import { ParticipantsBarHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
@@ -47,25 +48,20 @@ interface EditorScreenProps {
   readonly onSaveBackup: () => void;
 }
 
-type State =
-  | { readonly status: "opening" }
-  | {
-      readonly status: "open";
-      readonly session: Session;
-      readonly actions: ActionRegistry;
-      readonly slots: EditorSlots;
-    }
-  | { readonly status: "refused"; readonly problem: StorageError };
+interface OpenedDesign {
+  readonly live: OpenEditor;
+  readonly slots: EditorSlots;
+}
 
 /** Opens a design on mount and closes it on unmount. */
 export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: EditorScreenProps) {
-  const [state, setState] = useState<State>({ status: "opening" });
+  const [state, setState] = useState<StorageResult<OpenedDesign>>();
   useEffect(() => {
     let isUnmounted = false;
     let cleanup = () => {};
     void Promise.all([openDesign(id), findActiveInterview(id).catch(() => null)]).then(([opened, resumeInterview]) => {
       if (!opened.ok) {
-        if (!isUnmounted) setState({ status: "refused", problem: opened.problem });
+        if (!isUnmounted) setState(opened);
         return;
       }
       const { session, close } = opened.value;
@@ -74,8 +70,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
         return;
       }
       const practice = resumeInterview?.(session);
-      const actions = createActionRegistry();
-      actions.register([
+      const actions = createActionRegistry([
         ...actionsWithEscapeFallback(session, () => closeSettings(session)),
         ...styleActions(session),
         ...drillActions(session),
@@ -124,7 +119,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
         practice?.close();
         close();
       };
-      setState({ status: "open", session, actions, slots: practice?.slots ?? editorSlots });
+      setState(succeed({ live: { session, actions }, slots: practice?.slots ?? editorSlots }));
     });
     return () => {
       isUnmounted = true;
@@ -132,22 +127,13 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
     };
   }, [id, onOpenFile, onSaveBackup]);
 
-  if (state.status === "opening") return <div className={styles["opening"]}>Loading design…</div>;
-  if (state.status === "refused") {
-    return <DesignLoadError id={id} problem={state.problem} storage={storage} onHome={goHome} onAdd={onAdd} />;
-  }
-  return <OpenEditor session={state.session} actions={state.actions} slots={state.slots} overlay={overlay} />;
+  if (state === undefined) return <div className={styles["opening"]}>Loading design…</div>;
+  if (state.ok) return <LiveEditor {...state.value} overlay={overlay} />;
+  return <DesignLoadError id={id} problem={state.problem} storage={storage} onHome={goHome} onAdd={onAdd} />;
 }
 
-interface OpenEditorProps {
-  readonly slots: EditorSlots;
-  readonly session: Session;
-  readonly actions: ActionRegistry;
-  readonly overlay: DesignOverlay | null;
-}
-
-function OpenEditor({ session, actions, slots, overlay }: OpenEditorProps) {
-  const live = useMemo(() => ({ session, actions }), [session, actions]);
+function LiveEditor({ live, slots, overlay }: OpenedDesign & Pick<EditorScreenProps, "overlay">) {
+  const { session, actions } = live;
   const history = useVersionHistory(live, overlay === "versions");
   useEffect(() => {
     if (overlay !== "practice" && overlay !== "report") return;
@@ -158,11 +144,9 @@ function OpenEditor({ session, actions, slots, overlay }: OpenEditorProps) {
   }, [session, actions, overlay]);
   // Version history reuses the same shell so that the canvas doesn't shift.
   return (
-    <EditorContext value={history?.editor ?? live}>
-      <SessionFieldProvider>
-        <Editor slots={history?.slots ?? slots} />
-      </SessionFieldProvider>
-    </EditorContext>
+    <EditorProvider editor={history?.editor ?? live}>
+      <Editor slots={history?.slots ?? slots} />
+    </EditorProvider>
   );
 }
 

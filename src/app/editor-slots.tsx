@@ -24,7 +24,7 @@ const LazyTracesPanel = lazyComponent(
 
 const LazyTextPane = lazyComponent(async () => (await import("./app-text-pane.tsx")).AppTextPane);
 
-const ScenarioEditor = lazyComponent<ComponentProps<PaneSlots["ScenarioEditor"]>>(
+const ScenarioEditor = lazyComponent(
   async () => (await import("#src/editor/simulation-pane/scenarios/scenario-details.tsx")).ScenarioDetails,
 );
 
@@ -34,22 +34,7 @@ export const paneSlots: PaneSlots = {
 };
 
 /** The panes and other elements that plug into the editor's layout. */
-export type EditorSlots = Pick<
-  ComponentProps<typeof Shell>,
-  | "bar"
-  | "controls"
-  | "notices"
-  | "palette"
-  | "text"
-  | "tools"
-  | "touchBar"
-  | "summary"
-  | "canvas"
-  | "quickAdd"
-  | "loadSlider"
-  | "pane"
-  | "paneName"
->;
+export type EditorSlots = Omit<ComponentProps<typeof Shell>, "people" | "onHome">;
 
 /**
  * The editor's default panes. The canvas isn't lazy-loaded, because a placeholder would swallow keystrokes meant for

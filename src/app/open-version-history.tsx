@@ -16,7 +16,7 @@ import { VersionsPane } from "#src/features/versions/ui/versions-pane.tsx";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
 import { ReadOnlyPane } from "./read-only-pane.tsx";
 import { saveAction } from "./save-action.ts";
-import { storage } from "./services.ts";
+import { clock, storage } from "./services.ts";
 import { openMirrorSession } from "./sessions.ts";
 
 export interface VersionHistorySession {
@@ -24,8 +24,6 @@ export interface VersionHistorySession {
   readonly slots: EditorSlots;
   close(): void;
 }
-
-const clock = { nowMs: () => Date.now() };
 
 const analysis = <ReadOnlyPane hasMenu when="after you restore this version or return to the editor" />;
 
@@ -37,8 +35,7 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
   const versions = createVersionHistory({ live, viewer: follower, storage, engine, clock });
   uiStore(follower).set(simulationBlockerSlice, "Version history can't simulate. Return to the editor first.");
   uiStore(follower).set(scalingBlockerSlice, uiStore(live).get(scalingBlockerSlice));
-  const actions = createActionRegistry();
-  actions.register([
+  const actions = createActionRegistry([
     ...actionsWithEscapeFallback(follower, onClose).filter(({ group }) => group !== "panes"),
     ...simulationActions(follower),
     ...exportActions(follower),

@@ -1,6 +1,5 @@
 import { Suspense } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { ScalingHostProps } from "#src/editor/analysis-pane/scaling/scaling-host.tsx";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { planSettingsSlice, scalingBlockerSlice, useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
@@ -10,7 +9,7 @@ import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component
 import { PresenceLayerHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
 import { openFollower } from "./sessions.ts";
 
-const LazyScalingHost = lazyComponent<ScalingHostProps>(
+const LazyScalingHost = lazyComponent(
   async () => (await import("#src/editor/analysis-pane/scaling/scaling-host.tsx")).ScalingHost,
   () => <FailedOverlay />,
 );

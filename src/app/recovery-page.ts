@@ -1,5 +1,6 @@
 import "./recover.css";
 import { resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { backupName, describeBackup } from "#src/editor/shared/backup-text.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { type RawRecord, readRawRecords, readUnrestoredBackups } from "#src/editor/storage/raw-records.ts";
@@ -30,7 +31,8 @@ export async function showRecovery(root: HTMLElement): Promise<void> {
   const downloadAllButton = button("Download everything", () => {
     download("plimsoll-recovered.json", JSON.stringify(records, null, 2));
   });
-  page.append(records.length === 0 ? actions(homeLink()) : actions(backupButton(page), downloadAllButton, homeLink()));
+  const homeLink = link("All designs", "#/");
+  page.append(records.length === 0 ? actions(homeLink) : actions(backupButton(page), downloadAllButton, homeLink));
   const textWithImages = createImageInliner(records);
   if (designs.length > 0) page.append(recordList(designs, textWithImages));
   if (localBackups.length > 0) {
@@ -74,10 +76,7 @@ const formatBackupError = (reason: string): string =>
 /** Explains that designs are stored at 127.0.0.1, separately from `localhost`. Resolves if the user chooses to stay. */
 export function showLoopbackNotice(root: HTMLElement, localhostUrl: URL): Promise<void> {
   const page = newPage(root, "You have designs stored at this URL");
-  const localhostLink = document.createElement("a");
-  localhostLink.className = "button";
-  localhostLink.href = localhostUrl.href;
-  localhostLink.textContent = `Open ${localhostUrl.host}`;
+  const localhostLink = link(`Open ${localhostUrl.host}`, localhostUrl.href);
   page.append(
     paragraph(
       `Plimsoll normally runs at ${localhostUrl.host}, and browsers store designs separately for each origin. To use these designs there, back them up and import the backup. They also remain here.`,
@@ -90,25 +89,18 @@ export function showLoopbackNotice(root: HTMLElement, localhostUrl: URL): Promis
 
 export function showStartFailure(root: HTMLElement, error: unknown): void {
   const page = newPage(root, "Plimsoll didn't start");
-  const recover = document.createElement("a");
-  recover.className = "button";
-  recover.href = "#/recover";
-  recover.textContent = "Recover designs";
   page.append(
     paragraph(`${errorMessageOf(error)} Your designs are still in this browser. Reload the page or download them.`),
     actions(
       button("Reload", () => location.reload()),
-      recover,
+      link("Recover designs", "#/recover"),
     ),
   );
 }
 
 function newPage(root: HTMLElement, title: string): HTMLElement {
-  const page = document.createElement("main");
+  const page = element("main", element("h1", title));
   page.className = "recovery";
-  const heading = document.createElement("h1");
-  heading.textContent = title;
-  page.append(heading);
   root.replaceChildren(page);
   return page;
 }
@@ -139,56 +131,38 @@ function createImageInliner(records: readonly RawRecord[]): (record: RawRecord) 
 }
 
 function recordList(records: readonly RawRecord[], textWithImages: (record: RawRecord) => string): HTMLElement {
-  const list = document.createElement("ul");
-  for (const record of records) {
-    const row = document.createElement("li");
+  const rows = records.map((record) => {
     const savedAt = record.savedAtMs === null ? "" : new Date(record.savedAtMs).toLocaleString();
-    row.append(
-      span(record.name),
-      span(savedAt),
-      span(`${record.text.length.toLocaleString()} characters`),
+    return element(
+      "li",
+      element("span", record.name),
+      element("span", savedAt),
+      element("span", `${record.text.length.toLocaleString()} characters`),
       button("Download", () => download(fileName(record.name, "plimsoll.json"), textWithImages(record))),
     );
-    list.append(row);
-  }
-  return list;
+  });
+  return element("ul", ...rows);
 }
 
-function span(text: string): HTMLElement {
-  const element = document.createElement("span");
-  element.textContent = text;
-  return element;
+function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  ...children: readonly (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
+  const created = document.createElement(tag);
+  created.append(...children);
+  return created;
 }
 
-function paragraph(text: string): HTMLElement {
-  const element = document.createElement("p");
-  element.textContent = text;
-  return element;
+const paragraph = (text: string): HTMLElement => element("p", text);
+
+function button(text: string, onclick: () => void): HTMLButtonElement {
+  return Object.assign(element("button", text), { type: "button", onclick });
 }
 
-function button(text: string, onClick: () => void): HTMLButtonElement {
-  const element = document.createElement("button");
-  element.type = "button";
-  element.textContent = text;
-  element.addEventListener("click", onClick);
-  return element;
-}
-
-function homeLink(): HTMLElement {
-  const link = document.createElement("a");
-  link.className = "button";
-  link.href = "#/";
-  link.textContent = "All designs";
-  return link;
+function link(text: string, href: string): HTMLElement {
+  return Object.assign(element("a", text), { className: "button", href });
 }
 
 function actions(...elements: readonly HTMLElement[]): HTMLElement {
-  const row = document.createElement("div");
-  row.className = "actions";
-  row.append(...elements);
-  return row;
-}
-
-function errorMessageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return Object.assign(element("div", ...elements), { className: "actions" });
 }

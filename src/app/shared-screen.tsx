@@ -6,9 +6,9 @@ import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx
 import { FitButton } from "#src/editor/canvas/canvas-controls.tsx";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
+import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
-import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
-import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
+import { type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
@@ -16,10 +16,10 @@ import { linkedView, unpackDesign } from "#src/io/share-link/link.ts";
 import styles from "./application.module.css";
 import { Editor } from "./editor-screen.tsx";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
-import { OpenErrorScreen } from "./interview/open-error-screen.tsx";
 import { ReadOnlyPane } from "./read-only-pane.tsx";
 import { openAsNew } from "./services.ts";
 import { openMirrorSession } from "./sessions.ts";
+import { StatusScreen } from "./status-screen.tsx";
 
 const slots: EditorSlots = {
   ...editorSlots,
@@ -51,7 +51,7 @@ const touchSlots: EditorSlots = {
 export function SharedScreen({ data }: { readonly data: string }) {
   const read = useMemo(() => unpackDesign(data, kindDirectory), [data]);
   if (read.ok) return <SharedDesign design={read.value} data={data} />;
-  return <OpenErrorScreen title="Can't open this link">{read.problem}</OpenErrorScreen>;
+  return <StatusScreen title="Can't open this link">{read.problem}</StatusScreen>;
 }
 
 function SharedDesign({ design, data }: { readonly design: Design; readonly data: string }) {
@@ -60,8 +60,7 @@ function SharedDesign({ design, data }: { readonly design: Design; readonly data
   useEffect(() => {
     const { session, close } = openMirrorSession("shared", design, "Opened from a link");
     session.openView(linkedView(data, design));
-    const actions = createActionRegistry();
-    actions.register([
+    const actions = createActionRegistry([
       ...sessionActions(session),
 
       ...exportActions(session),
@@ -77,11 +76,9 @@ function SharedDesign({ design, data }: { readonly design: Design; readonly data
     return close;
   }, [design, data]);
   return editor === null ? null : (
-    <EditorContext value={editor}>
-      <SessionFieldProvider>
-        <Editor slots={isSmallTouchScreen ? touchSlots : slots} />
-      </SessionFieldProvider>
-    </EditorContext>
+    <EditorProvider editor={editor}>
+      <Editor slots={isSmallTouchScreen ? touchSlots : slots} />
+    </EditorProvider>
   );
 }
 

@@ -3,6 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
+import { chooseFiles } from "#src/editor/widgets/choose-files.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import styles from "./application.module.css";
 import type { ImportHost, ImportInput } from "./import/import-host.ts";
@@ -93,12 +94,7 @@ export function useFileImport(
       onAddBackup,
       showToast,
       mergeIntoPreview: null,
-      chooseFiles() {
-        // Any file can be selected, because formats are detected from the content.
-        const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
-        input.addEventListener("change", () => startImport({ files: [...(input.files ?? [])] }, self));
-        input.click();
-      },
+      chooseFiles: () => chooseFiles((files) => startImport({ files }, self)),
       show(content) {
         overlayCount += 1;
         const overlay = <Fragment key={overlayCount}>{content}</Fragment>;

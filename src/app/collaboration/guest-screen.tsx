@@ -1,10 +1,10 @@
-import { type ReactNode, useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { StatusScreen } from "#src/app/status-screen.tsx";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
-import { EditorContext, useAction, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
+import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
+import { useAction, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import type { GuestRoom } from "#src/features/collaboration/model/stored-rooms.ts";
 import { JoinPrompt } from "#src/features/collaboration/ui/join-prompt.tsx";
 import styles from "../application.module.css";
@@ -36,16 +36,6 @@ export function GuestScreen({ data }: { readonly data: string }) {
   return (
     <main className={styles["opening"]}>
       <JoinPrompt from={room.from} onJoin={setName} onDecline={goHome} />
-    </main>
-  );
-}
-
-function StatusScreen({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <main className={styles["opening"]} aria-live="polite">
-      <EmptyState title={title} actions={<Button onClick={goHome}>All designs</Button>}>
-        {children}
-      </EmptyState>
     </main>
   );
 }
@@ -82,11 +72,9 @@ function GuestContent({ visit, from }: GuestProps) {
   const hasDesign = useSyncExternalStore(store.subscribe, () => store.getState().design !== null);
   if (!hasDesign) return <WaitingScreen visit={visit} from={from} />;
   return (
-    <EditorContext value={visit.editor}>
-      <SessionFieldProvider>
-        <GuestEditor visit={visit} from={from} />
-      </SessionFieldProvider>
-    </EditorContext>
+    <EditorProvider editor={visit.editor}>
+      <GuestEditor visit={visit} from={from} />
+    </EditorProvider>
   );
 }
 

@@ -130,8 +130,7 @@ export function startGuestSession(room: GuestRoom, name: string) {
     session.notify("info", message, open);
   }
 
-  const actions = createActionRegistry();
-  actions.register([
+  const actions = createActionRegistry([
     ...actionsWithEscapeFallback(session, () => closeSettings(session)),
     ...styleActions(session),
     ...exportActions(session),

@@ -2,6 +2,7 @@ import { useEffect, useState } from "react";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { guardRoute, navigate, type Route } from "../route.ts";
 import { openDesigns } from "../services.ts";
 import { type GuestSession, parseInvitation } from "./guest-session.ts";
@@ -11,7 +12,7 @@ export function LeaveGuard({ visit, roomId }: { readonly visit: GuestSession; re
   const [destination, setDestination] = useState<Route | null>(null);
   useEffect(() => {
     const warn = (event: Event) => !visit.saveChanges() && event.preventDefault();
-    window.addEventListener("beforeunload", warn);
+    const stopWarning = listen(window, "beforeunload", warn);
     const removeGuard = guardRoute((route) => {
       if (route.screen === "together" && parseInvitation(route.data)?.ticket.room === roomId) return false;
       if (visit.saveChanges()) return true;
@@ -19,7 +20,7 @@ export function LeaveGuard({ visit, roomId }: { readonly visit: GuestSession; re
       return false;
     });
     return () => {
-      window.removeEventListener("beforeunload", warn);
+      stopWarning();
       removeGuard();
     };
   }, [visit, roomId]);

@@ -1,9 +1,7 @@
 import { type ReactNode, useState } from "react";
-import { CommandDialog } from "#src/editor/shell/command-dialog.tsx";
-import { FindDialog } from "#src/editor/shell/find-dialog.tsx";
 import { SessionBanners } from "#src/editor/shell/session-banners.tsx";
 import { type ShellDialog, useShellActions } from "#src/editor/shell/shell-actions.ts";
-import { ShortcutsHost } from "#src/editor/shell/shortcuts-host.tsx";
+import { ShellDialogs } from "#src/editor/shell/shell-dialogs.tsx";
 import { useNotices } from "#src/editor/shell/use-notices.ts";
 import { useShortcuts } from "#src/editor/shell/use-shortcuts.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
@@ -28,7 +26,6 @@ interface CanvasFrameProps {
  */
 export function CanvasFrame({ title, top, page, ...panes }: CanvasFrameProps) {
   const [dialog, showDialog] = useState<ShellDialog | null>(null);
-  const close = () => showDialog(null);
   useShellActions({ showDialog, showPane: null, isPaneShown: true });
   useShortcuts();
   useNotices();
@@ -43,9 +40,7 @@ export function CanvasFrame({ title, top, page, ...panes }: CanvasFrameProps) {
           <ErrorBoundary areaName="The page">{page}</ErrorBoundary>
         </main>
       )}
-      <CommandDialog open={dialog === "search"} onClose={close} />
-      <FindDialog open={dialog === "find"} onClose={close} />
-      <ShortcutsHost open={dialog === "help"} onClose={close} />
+      <ShellDialogs dialog={dialog} onClose={() => showDialog(null)} />
       <DrillHost />
     </div>
   );

@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { StatusScreen } from "#src/app/status-screen.tsx";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { type Action, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { actionsWithEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { styleActions } from "#src/editor/session/style-actions.ts";
-import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
+import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
-import { EditorContext } from "#src/editor/ui-store/use-session.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { startConsole } from "#src/features/interview/state/interviewer-console.ts";
@@ -18,7 +18,6 @@ import styles from "../application.module.css";
 import { openMirrorSession } from "../sessions.ts";
 import { ConsoleScreen } from "./console-screen.tsx";
 import { closeLog, interviewer, loadInterview, openLogAs } from "./interviews.ts";
-import { OpenErrorScreen } from "./open-error-screen.tsx";
 import { openRemote } from "./open-remote.ts";
 import { ReviewScreen } from "./review-screen.tsx";
 import { shareCanvas } from "./share-canvas.ts";
@@ -32,7 +31,7 @@ export function InterviewScreen({ id, isConsole }: { readonly id: string; readon
     void loadInterview(id).then((stored) => {
       if (isUnmounted) return;
       if (!stored.ok)
-        return show(<OpenErrorScreen title="Can't open this interview">{stored.problem.message}</OpenErrorScreen>);
+        return show(<StatusScreen title="Can't open this interview">{stored.problem.message}</StatusScreen>);
       // A candidate can't open the console of a remote interview.
       close = openInterviewSession(stored.value, isConsole && roomMemberships.get(id)?.role !== "candidate", show);
     });
@@ -57,13 +56,8 @@ function openInterviewSession(
   const engine = createInterviewEngine();
   const { session, close } = openMirrorSession(recording.id, lastDesign(recording), "This design is read-only here");
   function showInEditor(screen: ReactNode, available: readonly Action[]): void {
-    const actions = createActionRegistry();
-    actions.register(available);
-    show(
-      <EditorContext value={{ session, actions }}>
-        <SessionFieldProvider>{screen}</SessionFieldProvider>
-      </EditorContext>,
-    );
+    const actions = createActionRegistry(available);
+    show(<EditorProvider editor={{ session, actions }}>{screen}</EditorProvider>);
   }
   let closeView = () => {};
 

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { StatusScreen } from "#src/app/status-screen.tsx";
 import type { RoomCredentials } from "#src/editor/session/encrypted-room.ts";
 import { setPaneClosedIn } from "#src/editor/shared/closed-panes.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
@@ -20,7 +21,6 @@ import styles from "../application.module.css";
 import { goHome, hashOf, replaceRoute } from "../route.ts";
 import { addDesign } from "../services.ts";
 import { interviewRouteOf, loadInterview, persistInterview } from "./interviews.ts";
-import { OpenErrorScreen } from "./open-error-screen.tsx";
 
 /** Joins a remote interview. `link` is a new object on every navigation, even to the same URL. */
 export function JoinScreen({ link }: { readonly link: { readonly ticket: string } }) {
@@ -30,7 +30,7 @@ export function JoinScreen({ link }: { readonly link: { readonly ticket: string 
     replaceRoute({ screen: "join", ticket: "" });
     const abort = new AbortController();
     const showError = (message: string) =>
-      show(<OpenErrorScreen title="Can't open this invitation">{message}</OpenErrorScreen>);
+      show(<StatusScreen title="Can't open this invitation">{message}</StatusScreen>);
     const ticket = parseTicket(link.ticket);
     if (link.ticket === "") showError("This URL no longer contains the room keys. Open the original link again.");
     else if (ticket === null)

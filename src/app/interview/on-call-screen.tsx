@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useState } from "react";
+import { StatusScreen } from "#src/app/status-screen.tsx";
 import { createOnCallEngine } from "#src/app/workers/on-call-engine.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
@@ -12,7 +13,6 @@ import { navigate } from "../route.ts";
 import { flushOpenDesign, storage } from "../services.ts";
 import { openMirrorSession } from "../sessions.ts";
 import { CanvasFrame } from "./canvas-frame.tsx";
-import { OpenErrorScreen } from "./open-error-screen.tsx";
 import { newSeed } from "./start-exercise.ts";
 
 interface OnCallScreenProps {
@@ -26,7 +26,7 @@ export function OnCallScreen({ id, seed }: OnCallScreenProps) {
   const loaded = useLoaded(useCallback(() => flushOpenDesign().then(() => storage.load(id)), [id]));
   if (loaded === null) return <div className={styles["opening"]}>Loading design…</div>;
   if (loaded.ok) return <OnCallExercise id={id} seed={seed} design={loaded.value.design} />;
-  return <OpenErrorScreen title="Can't open this design">{loaded.problem.message}</OpenErrorScreen>;
+  return <StatusScreen title="Can't open this design">{loaded.problem.message}</StatusScreen>;
 }
 
 function OnCallExercise({ id, seed, design }: OnCallScreenProps & { readonly design: Design }) {
@@ -39,8 +39,7 @@ function OnCallExercise({ id, seed, design }: OnCallScreenProps & { readonly des
     );
     session.setRedaction([]);
     const onCall = startOnCall(design, seed, createOnCallEngine());
-    const actions = createActionRegistry();
-    actions.register(sessionActions(session));
+    const actions = createActionRegistry(sessionActions(session));
     setOpen({ editor: { session, actions }, onCall });
     return () => {
       onCall.close();

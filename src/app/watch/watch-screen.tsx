@@ -1,15 +1,14 @@
 import { type ReactElement, useEffect, useState } from "react";
 import styles from "#src/app/application.module.css";
-import { goHome, hashOf } from "#src/app/route.ts";
+import { hashOf } from "#src/app/route.ts";
 import { addDesign, storage } from "#src/app/services.ts";
+import { StatusScreen } from "#src/app/status-screen.tsx";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { showTextPane } from "#src/editor/ui-store/text-pane-state.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
 import { titleFromFileName } from "#src/io/text-syntax/open-text.ts";
 import { printContent, readContent } from "./file-content.ts";
@@ -25,17 +24,8 @@ export function WatchScreen({ token }: { readonly token: string }): ReactElement
       (error: unknown) => setProblem(errorMessageOf(error)),
     );
   }, [token]);
-  return (
-    <main className={styles["opening"]}>
-      {problem === null ? (
-        "Loading file…"
-      ) : (
-        <EmptyState title="The file didn't open" actions={<Button onClick={goHome}>All designs</Button>}>
-          {problem}
-        </EmptyState>
-      )}
-    </main>
-  );
+  if (problem === null) return <main className={styles["opening"]}>Loading file…</main>;
+  return <StatusScreen title="The file didn't open">{problem}</StatusScreen>;
 }
 
 /** Returns the ID of the file's design. It's created on the first visit, and again if the user deleted it. */

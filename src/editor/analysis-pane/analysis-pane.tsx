@@ -6,21 +6,16 @@ import { type AnalysisTab, analysisTabs, pageTitle, tabOfPage } from "#src/edito
 import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
-import { type OpenQuestion, openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
+import { usePreload } from "#src/editor/shared/use-preload.ts";
+import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import {
-  EditorContext,
-  useDesign,
-  useIsAnalyzed,
-  useSession,
-  useSessionCommands,
-} from "#src/editor/ui-store/use-session.ts";
+import { EditorContext, useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
-import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
+import { preloadableComponent } from "#src/editor/widgets/preloadable-component.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
@@ -37,21 +32,15 @@ interface AnalysisPaneProps {
 
 /** These views load lazily because an empty design doesn't need them. */
 const lazyViews = {
-  performance: preloadableComponent<object>(
-    async () => (await import("./performance/performance-tab.tsx")).PerformanceTab,
-  ),
-  risks: preloadableComponent<object>(async () => (await import("./risks/risks-tab.tsx")).RisksTab),
-  cost: preloadableComponent<object>(async () => (await import("./cost/cost-tab.tsx")).CostTab),
-  assumptions: preloadableComponent<object>(
-    async () => (await import("./assumptions/assumptions-page.tsx")).AssumptionsPage,
-  ),
-  questions: preloadableComponent<object>(async () => (await import("./questions/questions-page.tsx")).QuestionsPage),
-  explanation: preloadableComponent<object>(async () => (await import("./explanation-panel.tsx")).ExplanationPanel),
+  performance: preloadableComponent(async () => (await import("./performance/performance-tab.tsx")).PerformanceTab),
+  risks: preloadableComponent(async () => (await import("./risks/risks-tab.tsx")).RisksTab),
+  cost: preloadableComponent(async () => (await import("./cost/cost-tab.tsx")).CostTab),
+  assumptions: preloadableComponent(async () => (await import("./assumptions/assumptions-page.tsx")).AssumptionsPage),
+  questions: preloadableComponent(async () => (await import("./questions/questions-page.tsx")).QuestionsPage),
+  explanation: preloadableComponent(async () => (await import("./explanation-panel.tsx")).ExplanationPanel),
 };
 
-const LazyWhatIfPanel = lazyComponent<{ readonly open: OpenQuestion }>(
-  async () => (await import("./what-if/what-if-panel.tsx")).WhatIfPanel,
-);
+const LazyWhatIfPanel = lazyComponent(async () => (await import("./what-if/what-if-panel.tsx")).WhatIfPanel);
 
 function preloadViews(): void {
   for (const { preload } of Object.values(lazyViews)) preload();
@@ -63,8 +52,7 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const question = useUi(openQuestionSlice);
   const shownEditor = useShownEditor();
   const isExplaining = useStore(shownEditor.session.store, (state) => state.explainedMetric !== null);
-  const hasNodes = useSession((state) => state.design.nodes.size > 0);
-  useWhenIdle(useIsAnalyzed() && hasNodes, preloadViews);
+  usePreload(preloadViews);
   const showTab = (id: AnalysisTab) => {
     // Clicking the Risks tab clears its component filter.
     if (id === "risks") showFindingsOf(session, null);

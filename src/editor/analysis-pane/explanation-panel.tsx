@@ -31,21 +31,21 @@ export function Formula({ metric }: { readonly metric: MetricReference }): React
 
 /** Shows how a metric is computed, and updates as the load changes. Escape closes the panel. */
 export function ExplanationPanel() {
-  const session = useSessionCommands();
   const metric = useSession((state) => state.explainedMetric);
   usePaths(metric?.of === "path" ? metric.journey : null);
   const explanation = useExplanation(metric);
   if (metric === null || explanation === null) return null;
-  return <OpenPanel metric={metric} explanation={explanation} onClose={() => session.explain(null)} />;
+  return <OpenPanel metric={metric} explanation={explanation} />;
 }
 
 interface OpenPanelProps {
   readonly metric: MetricReference;
   readonly explanation: Explanation;
-  readonly onClose: () => void;
 }
 
-function OpenPanel({ metric, explanation, onClose }: OpenPanelProps) {
+function OpenPanel({ metric, explanation }: OpenPanelProps) {
+  const session = useSessionCommands();
+  const close = (): void => session.explain(null);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     const previousFocus = document.activeElement;
@@ -66,12 +66,12 @@ function OpenPanel({ metric, explanation, onClose }: OpenPanelProps) {
       onKeyDown={(event) => {
         if (event.key !== "Escape") return;
         event.stopPropagation();
-        onClose();
+        close();
       }}
     >
       <header className={styles["head"]}>
         <h3>{explanation.title}</h3>
-        <IconButton label="Close explanation" size="small" icon={<X size={16} />} onClick={onClose} />
+        <IconButton label="Close explanation" size="small" icon={<X size={16} />} onClick={close} />
       </header>
       <p className={styles["value"]}>{explanation.value}</p>
       <dl className={styles["formula"]}>

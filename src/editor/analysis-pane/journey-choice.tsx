@@ -3,13 +3,17 @@ import { journeyName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./performance/performance.module.css";
 
-/** The props of a section that describes one journey. */
-export interface JourneyViewProps {
+export interface ReportViewProps {
   readonly design: Design;
   readonly report: AnalysisReport;
+}
+
+/** The props of a section that describes one journey. */
+export interface JourneyViewProps extends ReportViewProps {
   readonly journey: JourneyReport;
 }
 
@@ -24,7 +28,7 @@ export function JourneyChoice({ design, report, journey }: JourneyViewProps) {
         label="Journey"
         hideLabel
         value={journey.id}
-        options={report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) }))}
+        options={optionsById(report.journeys, ({ id }) => journeyName(design, id))}
         onChange={(id) => selectJourney(session, id)}
       />
     </div>

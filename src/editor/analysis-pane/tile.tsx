@@ -1,6 +1,5 @@
 import { TriangleAlert } from "lucide-react";
 import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } from "react";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PanePage } from "#src/editor/session/pane-pages.ts";
@@ -10,7 +9,7 @@ import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./tile.module.css";
 
-const Formula = lazyComponent<{ readonly metric: MetricReference }>(
+const Formula = lazyComponent(
   async () => (await import("./explanation-panel.tsx")).Formula,
   () => null,
 );

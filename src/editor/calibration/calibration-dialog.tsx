@@ -12,6 +12,7 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { chooseFiles } from "#src/editor/widgets/choose-files.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { loadTestToolList } from "#src/io/load-tests/load-test.ts";
 import { mergeMeasurements, toMeasurements } from "#src/io/measurements/to-measurements.ts";
@@ -72,11 +73,6 @@ function ResultsDialog(props: CalibrationDialogProps & { readonly initialTarget:
     showSettings(session, target.type === "journey" ? "journeys" : "nodes", target.id, "measurements");
     if (changes.length > 0) session.notify("info", `Calibrated ${name}.`);
   }
-  function chooseFiles(): void {
-    const picker = Object.assign(document.createElement("input"), { type: "file", multiple: true });
-    picker.addEventListener("change", () => files.read([...(picker.files ?? [])]));
-    picker.click();
-  }
   function onPaste(event: ClipboardEvent): void {
     const text = event.clipboardData.getData("text/plain").trim();
     if (text === "" || event.clipboardData.files.length > 0) return;
@@ -115,7 +111,7 @@ function ResultsDialog(props: CalibrationDialogProps & { readonly initialTarget:
         <div className={styles["body"]}>
           <TargetFields {...{ design, choices, runs, calibration }} onChange={setChoices} />
           <div className={styles["actions"]}>
-            <Button size="small" icon={<FileUp size={14} />} onClick={chooseFiles}>
+            <Button size="small" icon={<FileUp size={14} />} onClick={() => chooseFiles(files.read)}>
               Open result files
             </Button>
             <span className={styles["hint"]}>

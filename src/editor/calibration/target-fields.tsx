@@ -10,6 +10,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import styles from "./calibration.module.css";
@@ -97,7 +98,7 @@ export function TargetFields({ design, choices, runs, calibration, onChange }: T
           label="Component to adjust"
           hint="It gets the time that the others don't explain."
           value={adjust ?? calibration?.adjusted ?? ""}
-          options={candidates.toSorted().map((id) => ({ value: id, label: nodeName(design, id) }))}
+          options={optionsOf(candidates.toSorted(), (id) => nodeName(design, id))}
           onChange={(id) => onChange({ ...choices, adjust: id })}
         />
       )}

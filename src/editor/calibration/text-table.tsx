@@ -16,7 +16,6 @@ export function TextTable({ caption, headings, rows, nameColumns, isEven = false
     <Table
       caption={caption}
       columns={headings.map((header, column) => ({
-        id: header,
         header,
         align: column < nameColumns ? "start" : "end",
         ...(isEven && { width: `${100 / headings.length}%` }),

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import type { CalibrationEngine } from "./calibration-engine.ts";
 
@@ -29,9 +30,8 @@ export function useResultFiles(
   useEffect(() => {
     if (files === undefined) return;
     const engine = createEngine();
-    let isCanceled = false;
-    void Promise.all(files.map((file) => engine.call("read", file))).then((responses) => {
-      if (isCanceled) return;
+
+    const cancel = onResolved(Promise.all(files.map((file) => engine.call("read", file))), (responses) => {
       const added: NamedRun[] = [];
       const problems: string[] = [];
       for (const [index, response] of responses.entries()) {
@@ -48,7 +48,7 @@ export function useResultFiles(
       setBatch((queued) => queued.slice(1));
     });
     return () => {
-      isCanceled = true;
+      cancel();
       engine.dispose();
     };
   }, [createEngine, files]);

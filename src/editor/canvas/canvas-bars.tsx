@@ -14,7 +14,7 @@ import { useCanvasTools } from "./canvas-context.ts";
 import { JourneyBar } from "./journey/journey-bar.tsx";
 import { useViewActions } from "./views/use-view-actions.ts";
 
-const ViewTabs = lazyComponent<object>(async () => (await import("./views/view-tabs.tsx")).ViewTabs, FailedOverlay);
+const ViewTabs = lazyComponent(async () => (await import("./views/view-tabs.tsx")).ViewTabs, FailedOverlay);
 
 /** The bars above the diagram that name its views, its highlighted journey, and its what-if marks. */
 export function CanvasBars(): JSX.Element | null {

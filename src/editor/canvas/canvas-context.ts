@@ -1,6 +1,7 @@
 import { createContext, type RefObject, useContext } from "react";
 import { useStore } from "zustand";
 import type { DesignEdge, Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import type { CanvasState } from "./canvas-state.ts";
 import type { CanvasStore } from "./canvas-store.ts";
@@ -35,4 +36,9 @@ export function getSelectedEdge({
 }: Pick<SessionState, "diagram" | "selectedNodes" | "selectedEdges">): DesignEdge | null {
   const [only] = selectedEdges;
   return selectedNodes.size === 0 && selectedEdges.size === 1 ? (diagram.edges.get(only ?? "") ?? null) : null;
+}
+
+/** Returns the box of an item that the canvas shows. */
+export function useBox(id: string): Box | undefined {
+  return useCanvas(({ boxes }) => boxes.get(id));
 }

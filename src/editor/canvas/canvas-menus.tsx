@@ -1,10 +1,10 @@
-import { useMemo } from "react";
 import { requireEditable } from "#src/editor/session/actions.ts";
 import { selectedItems } from "#src/editor/session/style-actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useCanvas, useCanvasTools } from "./canvas-context.ts";
+import type { CanvasState } from "./canvas-state.ts";
 import { focusItem } from "./focus.ts";
 import { KindPicker } from "./insert/kind-picker.tsx";
 import { NextNodePicker } from "./insert/next-node-picker.tsx";
@@ -96,9 +96,10 @@ const viewActions = ["rename-view", "add-to-view", "move-view-left", "move-view-
 const actionsByTarget = { node: nodeActions, edge: edgeActions, canvas: canvasActions, view: viewActions };
 
 export function CanvasMenus() {
+  const menu = useCanvas((state) => state.menu);
   return (
     <>
-      <ContextMenu />
+      {menu && <ContextMenu {...menu} />}
       <TargetPicker />
       <NextNodePicker />
       <KindPicker />
@@ -106,33 +107,28 @@ export function CanvasMenus() {
   );
 }
 
-function ContextMenu() {
+/** Mounted only while the menu is open, because it subscribes to the whole session state. */
+function ContextMenu({ point, on }: NonNullable<CanvasState["menu"]>) {
   const tools = useCanvasTools();
-  const menu = useCanvas((state) => state.menu);
   const actions = useActions();
-  // Subscribe to the session state only while the menu is open.
-  const state = useSession((current) => (menu === null ? null : current));
-  const items = useMemo(() => {
-    if (menu === null || state === null) return [];
-    const commands = actionEntries(actionsByTarget[menu.on.type], actions, state, () => true).flatMap(
-      (entry): MenuEntry[] =>
-        ["focus-selection", "select-all"].includes(entry.id)
-          ? [entry, { kind: "submenu", id: "new-view", label: "New view", items: newViewEntries(actions, state) }]
-          : [entry],
-    );
-    const isAnnotation = menu.on.type === "node" && state.diagram.annotations.has(menu.on.id);
-    const hasStyles = isAnnotation && requireEditable(state) === null;
-    return hasStyles ? [...styleMenus(tools.session, selectedItems(state)), ...commands] : commands;
-  }, [tools, menu, state, actions]);
+  const state = useSession((current) => current);
+  const commands = actionEntries(actionsByTarget[on.type], actions, state, () => true).flatMap((entry): MenuEntry[] =>
+    ["focus-selection", "select-all"].includes(entry.id)
+      ? [entry, { kind: "submenu", id: "new-view", label: "New view", items: newViewEntries(actions, state) }]
+      : [entry],
+  );
+  const isAnnotation = on.type === "node" && state.diagram.annotations.has(on.id);
+  const hasStyles = isAnnotation && requireEditable(state) === null;
+  const items = hasStyles ? [...styleMenus(tools.session, selectedItems(state)), ...commands] : commands;
   return (
     <MenuAtPoint
-      point={menu?.point ?? null}
+      point={point}
       label="Context menu"
       items={items}
       onClose={() => {
         tools.canvas.setState({ menu: null });
-        if (menu && "id" in menu.on) focusItem(menu.on.id);
-        if (menu?.on.type === "view") focusViewTab();
+        if ("id" in on) focusItem(on.id);
+        if (on.type === "view") focusViewTab();
       }}
     />
   );

@@ -53,7 +53,7 @@ import { syncContainerTitles } from "./text/sync-container-titles.ts";
 import { useAutoFit } from "./use-auto-fit.ts";
 import { useDetailLevel } from "./use-detail-level.ts";
 
-const SequenceView = lazyComponent<object>(async () => (await import("./sequence/sequence-view.tsx")).SequenceView);
+const SequenceView = lazyComponent(async () => (await import("./sequence/sequence-view.tsx")).SequenceView);
 
 interface CanvasProps {
   /**

@@ -1,10 +1,7 @@
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { canvasItemCount } from "#src/core/design/queries.ts";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { type Action, requireAnalysis } from "#src/editor/session/actions.ts";
-import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { download, fileName } from "#src/editor/shared/download.ts";
+import { type Action, requireAnalysis, requireContent } from "#src/editor/session/actions.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { type ShareTabId, selectedJourneySlice, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { describeExportError } from "./describe-export-error.ts";
@@ -13,23 +10,30 @@ type Exporters = typeof import("./export-files.ts") &
   typeof import("./export-report.ts") &
   typeof import("./export-sequence.ts");
 
+/** Exports with the loaded modules, and returns a message for the user. */
+type Write = (exporters: Exporters) => string | Promise<string>;
+
 /** Returns the export, copy, and share actions. The exporters load on first use. */
 export function exportActions(session: Session): readonly Action[] {
-  const requireContent = ({ design }: SessionState) => (canvasItemCount(design) === 0 ? "The design is empty." : null);
-
-  async function run(write: (exporters: Exporters, state: SessionState) => string | Promise<string>): Promise<void> {
+  async function run(write: Write): Promise<void> {
     try {
       const exporters = {
         ...(await import("./export-files.ts")),
         ...(await import("./export-report.ts")),
         ...(await import("./export-sequence.ts")),
       };
-      const message = await write(exporters, session.store.getState());
+      const message = await write(exporters);
       if (message !== "") session.notify("info", message);
     } catch (error) {
       session.notify("problem", describeExportError(error));
     }
   }
+
+  const exportAction = (write: Write, action: Omit<Action, "group" | "run">): Action => ({
+    ...action,
+    group: "design",
+    run: () => void run(write),
+  });
 
   const shareAction = (tab: ShareTabId | "best", name: string, keywords: readonly string[]): Action => ({
     id: `share-${tab}`,
@@ -75,132 +79,101 @@ export function exportActions(session: Session): readonly Action[] {
       "compose",
       "csv",
     ]),
-    {
+    exportAction((exporters) => exporters.printReport(session), {
       id: "export-print",
       name: "Print or save as PDF",
-      group: "design",
       shortcuts: ["Ctrl+P"],
       keywords: ["export", "report", "paper"],
       // Printing waits for the rest of the analysis, so it's available as soon as the tiles are.
       disabledReason: (state) => (state.headline !== null && state.redaction === null ? null : requireAnalysis(state)),
-      run: () => void run((exporters) => exporters.printReport(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copyDescription(session.store.getState()), {
       id: "export-copy-words",
       name: "Copy description",
-      group: "design",
       keywords: ["export", "clipboard", "prompt"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters, state) => exporters.copyDescription(state)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copyTables(), {
       id: "export-copy-tables",
       name: "Copy visible tables",
-      group: "design",
       keywords: ["export", "clipboard", "spreadsheet"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters) => exporters.copyTables()),
-    },
+    }),
     {
       id: "export-file",
       name: "Export design file",
       group: "design",
       shortcuts: ["Ctrl+Shift+S"],
       keywords: ["export", "save", "json", "backup"],
-      run: () => {
-        const design = session.getDesign();
-        download(fileName(design.name, "plimsoll.json"), printDesignFile(withStoredProducts(design)));
-      },
+      run: () => downloadDesignFile(session.getDesign()),
     },
-    {
+    exportAction((exporters) => exporters.downloadSvg(session), {
       id: "export-svg",
       name: "Export as SVG",
-      group: "design",
       shortcuts: ["Ctrl+Shift+E"],
       keywords: ["export", "image", "vector"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.downloadSvg(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.downloadPng(session, 1), {
       id: "export-png",
       name: "Export as PNG",
-      group: "design",
       keywords: ["export", "image"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.downloadPng(session, 1)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.downloadPng(session, 2), {
       id: "export-png-2",
       name: "Export as PNG (2×)",
-      group: "design",
       keywords: ["export", "image", "retina", "2x", "large"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.downloadPng(session, 2)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.printDiagram(session), {
       id: "export-pdf",
       name: "Export diagram as PDF",
-      group: "design",
       keywords: ["print", "vector"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.printDiagram(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.printAllViews(session), {
       id: "export-views-pdf",
       name: "Export all views as PDF",
-      group: "design",
       disabledReason: ({ design }) => (design.views.size > 0 ? null : "Create a view first."),
-      run: () => void run((exporters) => exporters.printAllViews(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.downloadHtmlReport(session), {
       id: "export-page",
       name: "Export report as HTML",
-      group: "design",
       keywords: ["export", "document", "page"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters) => exporters.downloadHtmlReport(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.downloadMarkdownReport(session), {
       id: "export-report",
       name: "Export report as Markdown",
-      group: "design",
       keywords: ["export", "document"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters) => exporters.downloadMarkdownReport(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copySummary(session), {
       id: "export-copy-summary",
       name: "Copy summary as Markdown",
-      group: "design",
       keywords: ["export", "clipboard", "review", "mermaid", "verdict"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters) => exporters.copySummary(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copyForGitHub(session), {
       id: "export-copy-github",
       name: "Copy for GitHub",
-      group: "design",
       keywords: ["export", "clipboard", "mermaid", "readme", "markdown", "gitlab"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.copyForGitHub(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copyPng(session), {
       id: "export-copy-png",
       name: "Copy as PNG",
-      group: "design",
       shortcuts: ["Shift+Alt+C"],
       keywords: ["export", "clipboard", "image"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.copyPng(session)),
-    },
-    {
+    }),
+    exportAction((exporters) => exporters.copySvg(session), {
       id: "export-copy-svg",
       name: "Copy as SVG",
-      group: "design",
       keywords: ["export", "clipboard", "vector"],
       disabledReason: requireContent,
-      run: () => void run((exporters) => exporters.copySvg(session)),
-    },
+    }),
     sequenceAction("SVG", (exporters, sequence) =>
       exporters.downloadSvg(session, [exporters.openSubject(session, sequence)]),
     ),

@@ -3,13 +3,14 @@ import { useEffect, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { type ShortVerdict, shortVerdict } from "#src/core/metrics/text/short-verdict.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./designs.module.css";
-import { counted, formatSavedTime } from "./saved-time.ts";
+import { formatSavedTime } from "./saved-time.ts";
 import type { Renaming } from "./start-renaming.ts";
 import { Thumbnail } from "./thumbnail.tsx";
 import { useDesignAnalysis } from "./use-design-analysis.ts";
@@ -48,7 +49,7 @@ export function DesignCard({ design, load, entries, renaming }: DesignCardProps)
         <div className={styles["words"]}>
           {renaming === null ? <h2>{design.name}</h2> : <NameField name={design.name} {...renaming} />}
           <p>
-            Saved {formatSavedTime(design.savedAtMs)}, {counted(design.nodeCount, "component")}
+            Saved {formatSavedTime(design.savedAtMs)}, {formatQuantity(design.nodeCount, "component")}
           </p>
           {/* Reserves one line for the verdict to prevent a layout shift when it loads. */}
           {isOpenable ? <Verdict verdict={verdict} /> : null}

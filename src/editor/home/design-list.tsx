@@ -1,12 +1,12 @@
 import { useState } from "react";
 import { ascending, idsOf } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DesignStorage, DesignSummary } from "#src/editor/session/ports.ts";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { DesignCard } from "./design-card.tsx";
 import styles from "./designs.module.css";
-import { counted } from "./saved-time.ts";
 import type { DesignCommands } from "./use-designs.ts";
 
 interface DesignListProps {
@@ -92,8 +92,8 @@ export function DesignList({ designs, query = "", storage, commands }: DesignLis
           setPendingDelete(null);
         }}
       >
-        This deletes the design, its {counted(pendingDelete?.nodeCount ?? 0, "component")}, and its version history. You
-        can't undo this.
+        This deletes the design, its {formatQuantity(pendingDelete?.nodeCount ?? 0, "component")}, and its version
+        history. You can't undo this.
       </ConfirmDialog>
     </>
   );

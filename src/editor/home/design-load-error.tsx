@@ -4,6 +4,7 @@ import type { DesignStorage, SavedVersion, StorageError } from "#src/editor/sess
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import styles from "./designs.module.css";
 import { formatSavedTime } from "./saved-time.ts";
 
@@ -29,15 +30,7 @@ const titles: Readonly<Record<StorageError["code"], string>> = {
 export function DesignLoadError({ id, problem, storage, onHome, onAdd }: DesignLoadErrorProps) {
   const [snapshots, setSnapshots] = useState<readonly SavedVersion[]>([]);
   const [failed, setFailed] = useState<ReadonlySet<number>>(new Set());
-  useEffect(() => {
-    let isMounted = true;
-    void storage.snapshots(id).then((found) => {
-      if (isMounted && found.ok) setSnapshots(found.value);
-    });
-    return () => {
-      isMounted = false;
-    };
-  }, [storage, id]);
+  useEffect(() => onResolved(storage.snapshots(id), (found) => found.ok && setSnapshots(found.value)), [storage, id]);
 
   async function openSnapshot({ revision, savedAtMs }: SavedVersion): Promise<void> {
     const loaded = await storage.loadSnapshot(id, revision);

@@ -1,8 +1,8 @@
 import { useState } from "react";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
-import { counted } from "./saved-time.ts";
 
 interface EmptyTrashProps {
   readonly designs: readonly DesignSummary[];
@@ -12,7 +12,7 @@ interface EmptyTrashProps {
 /** Permanently deletes all designs in the trash after a confirmation. */
 export function EmptyTrash({ designs, onRemove }: EmptyTrashProps) {
   const [isConfirming, setIsConfirming] = useState(false);
-  const count = counted(designs.length, "design");
+  const count = formatQuantity(designs.length, "design");
   return (
     <>
       <Button variant="quiet" size="small" onClick={() => setIsConfirming(true)}>

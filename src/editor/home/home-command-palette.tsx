@@ -1,11 +1,9 @@
 import { useEffect, useState } from "react";
-import type { Design } from "#src/core/design/document.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
-import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { themeCommands } from "#src/editor/shared/theme-choice.ts";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
-import { templates } from "#src/io/templates/templates.ts";
+import { type Template, templates } from "#src/io/templates/templates.ts";
 import { formatSavedTime } from "./saved-time.ts";
 
 export type QuestionSearch = (query: string) => readonly PaletteCommand[];
@@ -15,8 +13,7 @@ interface HomeCommandPaletteProps {
   /** The commands that match the home page's buttons. */
   readonly actions: readonly PaletteCommand[];
   readonly loadQuestionSearch: () => Promise<QuestionSearch>;
-  readonly onAdd: (design: Design) => void;
-  readonly onProblem: (message: string) => void;
+  readonly onOpenTemplate: (template: Template) => void;
   readonly onClose: () => void;
 }
 
@@ -29,7 +26,7 @@ const manual: PaletteCommand = {
 
 /** Searches designs, commands, templates, and interview questions from the home page. */
 export function HomeCommandPalette(props: HomeCommandPaletteProps) {
-  const { designs, actions, loadQuestionSearch, onAdd, onProblem, onClose } = props;
+  const { designs, actions, loadQuestionSearch, onOpenTemplate, onClose } = props;
   const [findQuestions, setFindQuestions] = useState<QuestionSearch | null>(null);
   useEffect(() => {
     // If the download fails, the palette still searches everything else.
@@ -51,11 +48,10 @@ export function HomeCommandPalette(props: HomeCommandPaletteProps) {
     label: template.title,
     hint: template.summary,
     keywords: template.tags,
-    onRun: () => void startFromTemplate(template, onAdd, onProblem),
+    onRun: () => onOpenTemplate(template),
   }));
   return (
     <CommandPalette
-      open
       onClose={onClose}
       placeholder="Search designs, templates, and commands"
       find={(query) => [

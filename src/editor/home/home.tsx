@@ -80,9 +80,13 @@ export function Home(props: HomeProps) {
   const designs = useDesigns(storage, isLeaving);
   const commands = useDesignCommands(storage, lock);
   const showToast = useToast();
-  const onProblem = useCallback((message: string) => showToast({ message, tone: "over" }), [showToast]);
+  const openTemplate = useCallback(
+    (template: Template, onLoad = onAdd) =>
+      void startFromTemplate(template, onLoad, (message) => showToast({ message, tone: "over" })),
+    [onAdd, showToast],
+  );
   const startExercise = (system: Template, exercise: Exercise): void =>
-    void startFromTemplate(system, (design) => onExercise(design, exercise), onProblem);
+    openTemplate(system, (design) => onExercise(design, exercise));
   const { connection, backupFile: file } = useStore(health);
   const [isTrashOpen, setTrashOpen] = useState(false);
   const [query, setQuery] = useState("");
@@ -186,10 +190,10 @@ export function Home(props: HomeProps) {
         {view === "start" && isLoaded && (
           <section>
             <h2 className={styles["heading"]}>Start a design</h2>
-            <StartingPoints onAdd={onAdd} onProblem={onProblem} />
+            <StartingPoints onAdd={onAdd} onOpenTemplate={openTemplate} />
           </section>
         )}
-        <Suspense>{view === "templates" && <TemplateGallery onChoose={onAdd} onProblem={onProblem} />}</Suspense>
+        <Suspense>{view === "templates" && <TemplateGallery onChoose={openTemplate} />}</Suspense>
         {view === "practice" && <PracticePage onInterview={onInterview} onExercise={startExercise} />}
         {view === "practice" && props.interviews}
       </main>
@@ -220,8 +224,7 @@ export function Home(props: HomeProps) {
             },
             { id: "save-backup", label: "Back up all designs", keywords: ["backup", "export"], onRun: onSaveBackup },
           ]}
-          onAdd={onAdd}
-          onProblem={onProblem}
+          onOpenTemplate={openTemplate}
           onClose={() => setPaletteOpen(false)}
         />
       )}

@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { findById } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Template, templates } from "#src/io/templates/templates.ts";
 import styles from "./designs.module.css";
@@ -15,10 +16,7 @@ export type Exercise = (typeof exercises)[number]["id"];
 
 /** The gallery's first group, which contains complete systems like those in interview questions. */
 const systems = templates.filter(({ group }) => group === templates[0]?.group);
-const systemOptions = [
-  { value: "", label: "Random" },
-  ...systems.map(({ id, title }) => ({ value: id, label: title })),
-];
+const systemOptions = optionsById(systems, ({ title }) => title, "Random");
 
 export function pickRandomSystem(): Template {
   const system = systems[Math.floor(Math.random() * systems.length)];

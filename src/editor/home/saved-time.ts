@@ -1,5 +1,3 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
-
 const timeOfDay = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit" });
 const day = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
 
@@ -8,8 +6,4 @@ export function formatSavedTime(atMs: number): string {
   const date = new Date(atMs);
   if (Number.isNaN(date.getTime())) return "at an unknown time";
   return date.toDateString() === new Date().toDateString() ? timeOfDay.format(date) : day.format(date);
-}
-
-export function counted(count: number, word: string): string {
-  return formatQuantity(count, word);
 }

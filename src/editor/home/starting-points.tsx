@@ -1,8 +1,7 @@
 import type { ReactElement } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { startFromTemplate } from "#src/editor/shared/template-design.ts";
-import { templates } from "#src/io/templates/templates.ts";
+import { type Template, templates } from "#src/io/templates/templates.ts";
 import { BlankCanvasThumbnail } from "./blank-canvas-thumbnail.tsx";
 import styles from "./designs.module.css";
 import { TemplateThumbnail } from "./thumbnail.tsx";
@@ -20,10 +19,10 @@ const featured = templates.filter(({ id }) => featuredIds.includes(id));
 
 interface StartingPointsProps {
   readonly onAdd: (design: Design) => void;
-  readonly onProblem: (message: string) => void;
+  readonly onOpenTemplate: (template: Template) => void;
 }
 
-export function StartingPoints({ onAdd, onProblem }: StartingPointsProps): ReactElement {
+export function StartingPoints({ onAdd, onOpenTemplate }: StartingPointsProps): ReactElement {
   return (
     <ul className={styles["grid"]}>
       <li className={styles["card"]}>
@@ -37,11 +36,7 @@ export function StartingPoints({ onAdd, onProblem }: StartingPointsProps): React
       </li>
       {featured.map((template) => (
         <li key={template.id} className={styles["card"]}>
-          <button
-            type="button"
-            className={styles["open"]}
-            onClick={() => void startFromTemplate(template, onAdd, onProblem)}
-          >
+          <button type="button" className={styles["open"]} onClick={() => onOpenTemplate(template)}>
             <TemplateThumbnail template={template} />
             <span className={styles["template"]}>
               <strong>{template.title}</strong>

@@ -2,13 +2,13 @@ import { Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import type { StoreApi } from "zustand/vanilla";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { BackupFileControls, BackupFileState } from "#src/editor/session/backup-file.ts";
 import { type BackupReminder, computeBackupReminder } from "#src/editor/session/backup-reminder.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import type { StorageHealth } from "#src/editor/session/storage-health.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./designs.module.css";
-import { counted } from "./saved-time.ts";
 
 interface StorageFooterProps {
   readonly designs: readonly DesignSummary[];
@@ -85,7 +85,7 @@ function describeEvictionRisk({ evictionRisk }: BackupReminder): string {
 function describeBackupAge({ backupAgeDays: days, isDue }: BackupReminder): string {
   if (days === null) return isDue ? "You don't have a backup yet." : "";
   if (days === 0) return "The last backup was today.";
-  return `The last backup is ${days < 14 ? counted(days, "day") : counted(Math.floor(days / 7), "week")} old.`;
+  return `The last backup is ${days < 14 ? formatQuantity(days, "day") : formatQuantity(Math.floor(days / 7), "week")} old.`;
 }
 
 /** Describes the status of the automatic backup file. Returns null if there isn't one. */

@@ -1,28 +1,21 @@
 import { type KeyboardEvent, memo, useRef, useState } from "react";
-import type { Design } from "#src/core/design/document.ts";
-import { ascending, idsOf, unique } from "#src/core/util/collections.ts";
+import { idsOf, minBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { startFromTemplate } from "#src/editor/shared/template-design.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { maxThroughputByTemplate } from "#src/io/templates/max-throughput.ts";
 import { searchTemplates, type Template, templates } from "#src/io/templates/templates.ts";
 import styles from "./designs.module.css";
 import gallery from "./gallery.module.css";
-import { counted } from "./saved-time.ts";
 import { TemplateThumbnail } from "./thumbnail.tsx";
-
-interface TemplateGalleryProps {
-  readonly onChoose: (design: Design) => void;
-  readonly onProblem: (message: string) => void;
-}
 
 const groups = unique(templates.map(({ group }) => group));
 
 /** Lists templates and lessons by group or search query. Clicking one opens it as a new design. */
 export const TemplateGallery = memo(Gallery);
 
-function Gallery({ onChoose, onProblem }: TemplateGalleryProps) {
+function Gallery({ onChoose }: { readonly onChoose: (template: Template) => void }) {
   const [query, setQuery] = useState("");
   const [selectedGroup, setSelectedGroup] = useState<string | null>(null);
   // The cards share one tab stop: the last focused card, or else the first visible one.
@@ -52,7 +45,7 @@ function Gallery({ onChoose, onProblem }: TemplateGalleryProps) {
             data-card
             tabIndex={template.id === tabStop ? 0 : -1}
             onFocus={() => setFocused(template.id)}
-            onClick={() => void startFromTemplate(template, onChoose, onProblem)}
+            onClick={() => onChoose(template)}
           >
             <TemplateThumbnail template={template} />
             <span className={styles["template"]}>
@@ -109,7 +102,7 @@ function Gallery({ onChoose, onProblem }: TemplateGalleryProps) {
         {isSearching ? (
           <section aria-label="Search results">
             <p className={gallery["count"]} role="status">
-              {shown.length === 0 ? "" : `${counted(shown.length, "template")} matching “${query.trim()}”`}
+              {shown.length === 0 ? "" : `${formatQuantity(shown.length, "template")} matching “${query.trim()}”`}
             </p>
             {shown.length === 0 ? (
               <EmptyState title={`No templates match “${query.trim()}”`}>
@@ -175,5 +168,5 @@ function findCardInNextRow(others: readonly HTMLElement[], card: HTMLElement | u
   const boxes = others.map((other) => ({ other, box: other.getBoundingClientRect() }));
   const row = boxes.find(({ box }) => Math.abs(box.top - top) > 1)?.box.top;
   const inRow = boxes.filter(({ box }) => box.top === row);
-  return inRow.sort(ascending((item) => Math.abs(item.box.left - left)))[0]?.other ?? null;
+  return minBy(inRow, ({ box }) => Math.abs(box.left - left))?.other ?? null;
 }

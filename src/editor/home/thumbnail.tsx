@@ -1,10 +1,11 @@
-import { type ReactElement, type RefObject, useEffect, useRef, useState } from "react";
+import { type ReactElement, type RefObject, useEffect, useEffectEvent, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { hasProduct, loadLogos, showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { loadTemplateDesign } from "#src/editor/shared/template-design.ts";
-import { useThemeVersion } from "#src/editor/widgets/theme.ts";
+import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import type { Template } from "#src/io/templates/templates.ts";
 import { thumbnailUrls } from "#src/io/templates/thumbnail-urls.ts";
 import styles from "./designs.module.css";
@@ -59,37 +60,29 @@ export function Thumbnail({ version, load, report = null, onVisible, templateId 
   const frame = useRef<HTMLSpanElement>(null);
   const [url, setUrl] = useState<string | null>(null);
   const isVisible = useHasBeenVisible(frame);
-  const themeVersion = useThemeVersion();
+  const theme = useImageTheme();
   const withLogos = showLogos.isOn();
   const latestLoad = useRef(load);
   latestLoad.current = load;
-  const latestOnVisible = useRef(onVisible);
-  latestOnVisible.current = onVisible;
+  const reportVisible = useEffectEvent(() => onVisible?.());
 
   useEffect(() => {
-    if (isVisible) latestOnVisible.current?.();
+    if (isVisible) reportVisible();
   }, [isVisible]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: A theme change must render the thumbnail again.
   useEffect(() => {
     if (!isVisible) return;
-    let isCurrent = true;
-    const theme = getComputedStyle(document.documentElement).colorScheme === "dark" ? "dark" : "light";
     const prebuiltUrl = withLogos && templateId !== undefined ? thumbnailUrls[`${templateId}-${theme}`] : undefined;
     if (prebuiltUrl !== undefined) {
       setUrl(prebuiltUrl);
       return;
     }
     const key = `${version} ${theme} ${withLogos} ${report === null ? "" : "analyzed"}`;
-    void getOrRender(key, () => renderThumbnail(() => latestLoad.current(), theme, report, withLogos)).then(
-      (thumbnailUrl) => {
-        if (isCurrent) setUrl(thumbnailUrl);
-      },
+    return onResolved(
+      getOrRender(key, () => renderThumbnail(() => latestLoad.current(), theme, report, withLogos)),
+      setUrl,
     );
-    return () => {
-      isCurrent = false;
-    };
-  }, [isVisible, version, themeVersion, report, withLogos, templateId]);
+  }, [isVisible, version, theme, report, withLogos, templateId]);
 
   return (
     <span ref={frame} className={styles["thumbnail"]}>

@@ -2,6 +2,7 @@ import { createContext, useContext, useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 
 /** Analyzes an unopened design. Resolves to null if the design can't be analyzed. */
 export type Analyze = (design: Design) => Promise<AnalysisReport | null>;
@@ -34,16 +35,10 @@ export function useDesignAnalysis(
   // biome-ignore lint/correctness/useExhaustiveDependencies: The result of `load` changes only with `version`.
   useEffect(() => {
     if (!isVisible) return;
-    let isCurrent = true;
     const pending = getOrCreate(analysisCache, version, () => loadAndAnalyze(load, analyze));
     const [oldest] = analysisCache.keys();
     if (analysisCache.size > maxCacheEntries && oldest !== undefined) analysisCache.delete(oldest);
-    void pending.then((analysis) => {
-      if (isCurrent) setResult({ version, analysis });
-    });
-    return () => {
-      isCurrent = false;
-    };
+    return onResolved(pending, (analysis) => setResult({ version, analysis }));
   }, [version, isVisible, analyze]);
   return result?.version === version ? result.analysis : null;
 }

@@ -13,6 +13,7 @@ import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
@@ -41,10 +42,7 @@ interface ImportDialogProps {
 /** Solving the answers for a larger design would delay the import, so the editor asks instead. */
 const maxQuestionNodes = 100;
 
-const targets = [
-  { value: "update", label: "Update this design" },
-  { value: "new", label: "New design" },
-] as const;
+const targets = labeledOptions({ update: "Update this design", "new": "New design" });
 
 export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel }: ImportDialogProps) {
   const { summary, choices, given, isUpdate, built, isBusy, error, notice } = useStore(draft.store);

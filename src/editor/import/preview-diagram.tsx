@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import styles from "./import-dialog.module.css";
 import type { ImportEngine, PreviewImage } from "./import-engine.ts";
 
@@ -17,13 +18,8 @@ export function PreviewDiagram({ engine, design, label }: PreviewDiagramProps) {
   const theme = useImageTheme();
   const [image, setImage] = useState<PreviewImage | null>(null);
   useEffect(() => {
-    let isCurrent = true;
-    void engine.call("draw", { design, theme, hasLogos: showLogos.isOn() }).then((response) => {
-      if (isCurrent && response.ok) setImage(response.value);
-    });
-    return () => {
-      isCurrent = false;
-    };
+    const drawing = engine.call("draw", { design, theme, hasLogos: showLogos.isOn() });
+    return onResolved(drawing, (response) => response.ok && setImage(response.value));
   }, [engine, design, theme]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll it.

@@ -1,6 +1,7 @@
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
 import type { ChoiceRow } from "#src/io/import/import-preview.ts";
@@ -38,12 +39,13 @@ interface ToggleProps {
   readonly onChange: (isOn: boolean) => void;
 }
 
-export function Toggle({ label, words: [on, off], isOn, onChange }: ToggleProps) {
+export function Toggle({ label, words, isOn, onChange }: ToggleProps) {
+  const [on, off] = words;
   return (
     <SegmentedControl
       label={label}
       value={isOn ? on : off}
-      options={[on, off].map((value) => ({ value, label: value }))}
+      options={optionsOf(words, String)}
       onChange={(value) => onChange(value === on)}
     />
   );

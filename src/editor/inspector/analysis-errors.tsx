@@ -1,15 +1,10 @@
-import type { Design } from "#src/core/design/document.ts";
 import { locateProblem } from "#src/editor/shared/problem-list.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 
-interface AnalysisErrorsProps {
-  readonly design: Design;
-  readonly id: string;
-}
-
 /** Shows the errors in a node or edge that prevent the design from being analyzed. */
-export function AnalysisErrors({ design, id }: AnalysisErrorsProps) {
+export function AnalysisErrors({ id }: { readonly id: string }) {
+  const design = useDesign();
   const problems = useSession((state) => state.analysisProblems);
   return problems
     .filter((problem) => locateProblem(design, problem.path)?.id === id)

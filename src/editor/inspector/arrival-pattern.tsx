@@ -2,6 +2,7 @@ import type { Arrivals } from "#src/core/design/document.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./journey-inspector.module.css";
 
@@ -50,7 +51,7 @@ export function ArrivalPattern({ arrivals, onChange, onWrite }: ArrivalPatternPr
       <SelectField<Pattern>
         label="Arrival pattern"
         value={pattern}
-        options={[...patterns].map((value) => ({ value, label: arrivalPatternLabels[value] }))}
+        options={optionsOf(patterns, (value) => arrivalPatternLabels[value])}
         hint={hints[pattern]}
         onChange={(selected) => {
           if (selected !== "trace") onChange(initialArrivals[selected]);

@@ -22,42 +22,34 @@ interface DataModelGroupsProps {
 export function DataModelGroups({ design, node }: DataModelGroupsProps): JSX.Element {
   const { runOrNotify } = useSessionCommands();
   const [entities, endpoints] = [[...design.entities.values()], [...design.endpoints.values()]];
-  if (node === undefined) {
-    return (
-      <>
-        <RecordGroup title="Entities" setting="entities" names={entities.map(entityName)}>
-          <EntityEditor />
-        </RecordGroup>
-        <RecordGroup title="Endpoints" setting="endpoints" names={endpoints.map(endpointName)}>
-          <EndpointEditor />
-        </RecordGroup>
-      </>
-    );
-  }
-  const stored = entities.filter(({ store }) => store === node.id);
-  const served = endpoints.filter(({ servedBy }) => servedBy === node.id);
+  const stored = entities.filter(({ store }) => !node || store === node.id);
+  const served = endpoints.filter(({ servedBy }) => !node || servedBy === node.id);
   return (
     <>
-      {(stored.length > 0 || storeFit(node) === "usual") && (
+      {(!node || stored.length > 0 || storeFit(node) === "usual") && (
         <RecordGroup title="Entities" setting="entities" names={stored.map(entityName)}>
-          <EntityEditor store={node.id} />
-          <UnassignedRecords
-            records={entities.filter(({ store }) => store === undefined)}
-            nameOf={entityName}
-            onAssign={(entity, label) => runOrNotify(label, setEntity, { entity: { ...entity, store: node.id } })}
-          />
+          <EntityEditor store={node?.id} />
+          {node && (
+            <UnassignedRecords
+              records={entities.filter(({ store }) => store === undefined)}
+              nameOf={entityName}
+              onAssign={(entity, label) => runOrNotify(label, setEntity, { entity: { ...entity, store: node.id } })}
+            />
+          )}
         </RecordGroup>
       )}
-      {(served.length > 0 || serverFit(node) === "usual") && (
+      {(!node || served.length > 0 || serverFit(node) === "usual") && (
         <RecordGroup title="Endpoints" setting="endpoints" names={served.map(endpointName)}>
-          <EndpointEditor servedBy={node.id} />
-          <UnassignedRecords
-            records={endpoints.filter(({ servedBy }) => servedBy === undefined)}
-            nameOf={endpointName}
-            onAssign={(endpoint, label) =>
-              runOrNotify(label, setEndpoint, { endpoint: { ...endpoint, servedBy: node.id } })
-            }
-          />
+          <EndpointEditor servedBy={node?.id} />
+          {node && (
+            <UnassignedRecords
+              records={endpoints.filter(({ servedBy }) => servedBy === undefined)}
+              nameOf={endpointName}
+              onAssign={(endpoint, label) =>
+                runOrNotify(label, setEndpoint, { endpoint: { ...endpoint, servedBy: node.id } })
+              }
+            />
+          )}
         </RecordGroup>
       )}
     </>

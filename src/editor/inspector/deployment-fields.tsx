@@ -15,6 +15,8 @@ import {
 import { findById, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
@@ -91,7 +93,7 @@ export function HostingField({ node: { id, name = id, settings }, kind }: FieldP
         // A machine always implies a hosting.
         options={[
           { value: "", label: "Not set", disabled: Boolean(deployment?.machine) },
-          ...hostings.map((each) => ({ value: each.id, label: each.title })),
+          ...optionsById(hostings, ({ title }) => title),
         ]}
         onChange={(hosting) => runOrNotify(`Set hosting of ${name}`, chooseHosting, { id, hosting })}
       />
@@ -123,7 +125,7 @@ export function OverrideNotice({ node, kind }: FieldProps): JSX.Element {
               type="button"
               className={styles["link"]}
               // A field that loses the focus can move to Capacity, and push this button away in mid-click.
-              onMouseDown={(event) => event.preventDefault()}
+              onMouseDown={keepFocus}
               onClick={({ currentTarget }) => {
                 // The button is about to unmount, so move the focus to the machine picker.
                 currentTarget.closest("div")?.parentElement?.querySelector<HTMLElement>("[aria-haspopup]")?.focus();

@@ -1,6 +1,5 @@
 import { Fragment } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
@@ -29,22 +28,20 @@ export function DesignInspector() {
       </FieldRow>
       <InspectorSection title="SLOs and budget">
         <div className={styles["fields"]}>
-          <RequirementFields design={design} heading="SLOs and budget" isShort />
+          <RequirementFields heading="SLOs and budget" isShort />
         </div>
       </InspectorSection>
       <InspectorSection title="Deployment">
         <div className={styles["fields"]}>
-          <RequirementFields design={design} heading="Deployment" />
+          <RequirementFields heading="Deployment" />
         </div>
       </InspectorSection>
       <RequirementGroup
-        design={design}
         heading="Traffic"
         estimates={estimates("average-rate", "peak-rate")}
         prompt="Enter daily users and requests per user to estimate the average and peak rates."
       />
       <RequirementGroup
-        design={design}
         heading="Data and shards"
         estimates={estimates("bytes-a-day", "bytes-kept")}
         prompt="Enter records per day and record size to estimate storage."
@@ -55,18 +52,17 @@ export function DesignInspector() {
 }
 
 interface RequirementGroupProps {
-  readonly design: Design;
   readonly heading: string;
   /** The last estimate summarizes the folded group. */
   readonly estimates: readonly EstimateRow[];
   readonly prompt: string;
 }
 
-function RequirementGroup({ design, heading, estimates, prompt }: RequirementGroupProps) {
+function RequirementGroup({ heading, estimates, prompt }: RequirementGroupProps) {
   const last = estimates.at(-1);
   return (
     <InspectorGroup title={heading} summary={last === undefined ? "Not set" : `${last.title}: ${last.text}`}>
-      <RequirementFields design={design} heading={heading} isShort />
+      <RequirementFields heading={heading} isShort />
       {last === undefined ? (
         <p className={styles["note"]}>{prompt}</p>
       ) : (

@@ -14,17 +14,18 @@ import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import type { SettingsForm } from "./settings-form.ts";
 
-const families = [
-  { value: "log-normal", label: "Log-normal" },
-  { value: "uniform", label: "Uniform" },
-  { value: "pareto", label: "Truncated Pareto" },
-  { value: "percentiles", label: "Percentiles" },
-];
+const families = labeledOptions({
+  "log-normal": "Log-normal",
+  uniform: "Uniform",
+  pareto: "Truncated Pareto",
+  percentiles: "Percentiles",
+});
 const commonPercentiles = { 50: null, 90: null, 95: null, 99: null, 99.9: null };
 /** A new Pareto distribution's max time, in mean service times. It allows a variability above 4. */
 const initialParetoRange = 50;

@@ -21,6 +21,7 @@ import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -54,11 +55,7 @@ const keySettings: readonly string[] = [
   "responseBytes",
 ];
 
-const modes = [
-  { value: "synchronous", label: "Sync" },
-  { value: "asynchronous", label: "Async" },
-  { value: "replication", label: "Replication" },
-] as const;
+const modes = labeledOptions({ synchronous: "Sync", asynchronous: "Async", replication: "Replication" });
 
 export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element {
   const report = useSession((state) => findById(state.report?.edges, edge.id));
@@ -67,7 +64,7 @@ export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element
   const ends = lookUpAll(design.nodes, unique([edge.source, edge.target]));
   return (
     <InspectorFrame title={edgeName} subtitle={edge.name === undefined ? "Connection" : `Connection: ${edge.name}`}>
-      <AnalysisErrors design={design} id={edge.id} />
+      <AnalysisErrors id={edge.id} />
       {isCall ? (
         <CallSettings design={design} edge={edge} edgeName={edgeName} report={report} />
       ) : (
@@ -75,7 +72,7 @@ export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element
           <DisplaySettings design={design} edge={edge} edgeName={edgeName} />
         </InspectorSection>
       )}
-      <TraitsGroup design={design} owner={edge} />
+      <TraitsGroup owner={edge} />
       <InspectorGroup title="Components" summary={edgeName}>
         <NodeList nodes={ends} />
       </InspectorGroup>
@@ -159,7 +156,7 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
         ),
     },
   };
-  const callsByJourney = <PerJourneySetting design={design} edge={edge} setting="calls" />;
+  const callsByJourney = <PerJourneySetting edge={edge} setting="calls" />;
   return (
     <>
       <EdgeJourneys design={design} edge={edge} />
@@ -203,7 +200,7 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
           {title === "Calls" ? (
             <>
               {isPerJourney("calls") || isRouted ? null : callsByJourney}
-              <PerJourneySetting design={design} edge={edge} setting="work" />
+              <PerJourneySetting edge={edge} setting="work" />
               {isRouted ? null : <EdgeOrder design={design} edge={edge} />}
             </>
           ) : null}

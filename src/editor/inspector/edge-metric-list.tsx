@@ -20,7 +20,7 @@ export function EdgeMetricList({ report, edgeName }: EdgeMetricListProps) {
   return (
     <>
       <dl className={styles["metrics"]}>
-        {metricEntries(edgeMetrics, report, edgeName, keys, (key) => ({ of: "edge", id: report.id, figure: key }))}
+        {metricEntries(edgeMetrics, report, edgeName, keys, { of: "edge", id: report.id })}
       </dl>
       <ResourceMetricList report={report} edgeName={edgeName} resource="connections" title="Connection pool" />
       <ResourceMetricList report={report} edgeName={edgeName} resource="link" title="Network link" />
@@ -57,7 +57,7 @@ function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetri
         row,
         edgeName,
         metricIds,
-        (key) => ({ of: resource, id: report.id, figure: key }),
+        { of: resource, id: report.id },
         row.saturated ? saturatedText : {},
       )}
     </MetricGroup>
@@ -74,7 +74,7 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
         circuitBreaker,
         edgeName,
         ["refusedShare", "rejectedPerSecond", "failureRatio", "meanClosedMs"],
-        (key) => ({ of: "circuit-breaker", id, figure: key }),
+        { of: "circuit-breaker", id },
         circuitBreaker.refusedShare === 0 ? { meanClosedMs: "always" } : {},
       )}
     </MetricGroup>

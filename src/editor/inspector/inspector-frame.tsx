@@ -1,9 +1,9 @@
 import { ChevronLeft } from "lucide-react";
-import type { ComponentProps, JSX, ReactNode } from "react";
+import type { JSX, ReactNode } from "react";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { selectedOffer } from "#src/editor/shared/components/database-offer.ts";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
-import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import styles from "./inspector-frame.module.css";
 
@@ -32,29 +32,14 @@ export function InspectorFrame({ tile, title, subtitle, children }: InspectorFra
           </h2>
           <p>{subtitle}</p>
         </div>
-        <ActionButton id="what-if-it-fails" />
+        <ActionLabel id="what-if-it-fails" variant="default" />
       </div>
       <div className={styles["content"]} tabIndex={-1}>
-        <ActionButton id="add-to-database" variant="primary" className={styles["offer"]}>
+        <ActionLabel id="add-to-database" variant="primary" className={styles["offer"]}>
           {offer}
-        </ActionButton>
+        </ActionLabel>
         {children}
       </div>
     </>
-  );
-}
-
-/** Runs a command. It's hidden while the command is unavailable. */
-export function ActionButton({
-  id,
-  children,
-  ...props
-}: ComponentProps<typeof Button> & { readonly id: string }): JSX.Element | null {
-  const found = useAction(id);
-  if (found === null || found.disabledReason !== null) return null;
-  return (
-    <Button size="small" {...props} onClick={found.action.run}>
-      {children ?? found.action.name}
-    </Button>
   );
 }

@@ -1,21 +1,18 @@
 import { type JSX, Suspense } from "react";
 import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
+import { usePreload } from "#src/editor/shared/use-preload.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsAnalyzed, useSession } from "#src/editor/ui-store/use-session.ts";
-import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
+import { preloadableComponent } from "#src/editor/widgets/preloadable-component.tsx";
 import styles from "./inspector-pane.module.css";
-import { type Inspected, useInspected } from "./use-inspected.ts";
+import { useInspected } from "./use-inspected.ts";
 
-const { Component: Inspector, preload } = preloadableComponent<{ readonly inspected: Inspected }>(
-  async () => (await import("./inspector.tsx")).Inspector,
-);
+const { Component: Inspector, preload } = preloadableComponent(async () => (await import("./inspector.tsx")).Inspector);
 
 /** Fills the analysis pane while there's something to inspect. */
 export function InspectorPane(): JSX.Element | null {
   const inspected = useInspected();
   const isHidden = useUi(isInspectorHiddenSlice);
-  const hasNodes = useSession(({ design }) => design.nodes.size > 0);
-  useWhenIdle(useIsAnalyzed() && hasNodes, preload);
+  usePreload(preload);
   if (inspected === null || isHidden) return null;
   return (
     <Suspense>

@@ -6,6 +6,7 @@ import { capitalize, formatDurationMs, formatNumber } from "#src/core/util/forma
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -38,12 +39,12 @@ export function JourneyGroups({ editor }: GroupProps) {
           label="Consistency"
           hideLabel
           value={consistency ?? ""}
-          options={[
-            { value: "", label: "Not set: assumes eventual" },
-            { value: "eventual", label: "Eventual: reads can be briefly stale" },
-            { value: "read-your-writes", label: "Read-your-writes: users see their own changes" },
-            { value: "strong", label: "Strong: reads return the latest write" },
-          ]}
+          options={labeledOptions({
+            "": "Not set: assumes eventual",
+            eventual: "Eventual: reads can be briefly stale",
+            "read-your-writes": "Read-your-writes: users see their own changes",
+            strong: "Strong: reads return the latest write",
+          })}
           onChange={(selected) => editor.change("consistency", { consistency: selected || undefined })}
         />
       </InspectorGroup>
@@ -55,12 +56,12 @@ export function JourneyGroups({ editor }: GroupProps) {
           label="Priority"
           hint="Applies only to components that use priority scheduling."
           value={priority}
-          options={[
-            { value: "critical", label: "Critical: served first" },
-            { value: "high", label: "High" },
-            { value: "normal", label: "Normal" },
-            { value: "low", label: "Low: served last, dropped first" },
-          ]}
+          options={labeledOptions({
+            critical: "Critical: served first",
+            high: "High",
+            normal: "Normal",
+            low: "Low: served last, dropped first",
+          })}
           onChange={(selected) => editor.change("priority", { priority: selected === "normal" ? undefined : selected })}
         />
         {users === undefined || quota !== undefined ? (
@@ -84,10 +85,7 @@ function WorkloadFields({ editor: { journey, change, write } }: GroupProps) {
       <SelectField
         label="Workload model"
         value={isClosed ? "users" : "rate"}
-        options={[
-          { value: "rate", label: "Open: arrival rate" },
-          { value: "users", label: "Closed: users with think time" },
-        ]}
+        options={labeledOptions({ rate: "Open: arrival rate", users: "Closed: users with think time" })}
         hint={
           isClosed
             ? "Each user waits for a response and pauses before the next request, so higher latency lowers the rate. The load slider scales the user count."

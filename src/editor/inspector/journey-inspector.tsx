@@ -21,6 +21,7 @@ import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { labeledOptions, optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";
@@ -66,7 +67,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
           <SelectField
             label="Source"
             value={journey.source}
-            options={sources.map((node) => ({ value: node.id, label: recordName(node) }))}
+            options={optionsById(sources, recordName)}
             onChange={(source) => change("source", { source })}
           />
         </FieldRow>
@@ -74,10 +75,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
           <SelectField
             label="Operation"
             value={journey.operation ?? "read"}
-            options={[
-              { value: "read", label: "Read" },
-              { value: "write", label: "Write" },
-            ]}
+            options={labeledOptions({ read: "Read", write: "Write" })}
             onChange={(operation) => {
               session.runOrNotify(`Change operation of ${name}`, setJourneyOperation, { journey, operation });
             }}
@@ -128,7 +126,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
       )}
       <MeasurementsGroup target={{ type: "journey", id }} measurements={stored.measurements} />
       <JourneyGroups editor={editor} />
-      <TraitsGroup design={design} owner={stored} />
+      <TraitsGroup owner={stored} />
       <div className={styles["footer"]}>
         <Button
           size="small"
@@ -192,7 +190,7 @@ function RateRow({ design, editor: { journey, write } }: { readonly design: Desi
         />
       </FieldRow>
       <div className={styles["rateLink"]}>
-        <RateLink design={design} journey={journey} />
+        <RateLink journey={journey} />
       </div>
     </>
   );

@@ -7,48 +7,41 @@ import { loadKindPage } from "#src/editor/shared/kind-assets.ts";
 import prose from "#src/editor/shared/markdown-view.module.css";
 import { MarkdownView } from "#src/editor/shared/markdown-view.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import styles from "./inspector.module.css";
 
 interface KindPageDialogProps {
   readonly kind: ComponentKind;
-  readonly open: boolean;
   readonly onClose: () => void;
 }
 
 /** Shows a component type's reference page, with its model, limitations, and sources. */
-export function KindPageDialog({ kind, open, onClose }: KindPageDialogProps) {
+export function KindPageDialog({ kind, onClose }: KindPageDialogProps) {
   return (
-    <Dialog open={open} onClose={onClose} title={kind.title} description={kind.summary}>
-      {open ? (
-        <>
-          <GuideLinks pick={({ pagesAbout }) => pagesAbout(kind.id)} onFollow={onClose} />
-          <Page kindId={kind.id} />
-          <KindCost kind={kind} />
-          <KindSettings kind={kind} />
-        </>
-      ) : null}
+    <Dialog open onClose={onClose} title={kind.title} description={kind.summary}>
+      <GuideLinks pick={({ pagesAbout }) => pagesAbout(kind.id)} onFollow={onClose} />
+      <Page kindId={kind.id} />
+      <KindCost kind={kind} />
+      <KindSettings kind={kind} />
     </Dialog>
   );
 }
 
 function Page({ kindId }: { readonly kindId: string }) {
-  const [page, setPage] = useState<{ readonly text: string | null } | null>(null);
-  useEffect(() => {
-    let isCanceled = false;
-    const show = (text: string | null) => {
-      if (!isCanceled) setPage({ text });
-    };
-    loadKindPage(kindId).then(show, () => show(null));
-    return () => {
-      isCanceled = true;
-    };
-  }, [kindId]);
-  if (page === null) return <Skeleton lines={8} />;
-  if (page.text === null)
-    return <p>Couldn't load the documentation for this component type. Reopen it to try again.</p>;
+  const [page, setPage] = useState<string | null>();
+  useEffect(
+    () =>
+      onResolved(
+        loadKindPage(kindId).catch(() => null),
+        setPage,
+      ),
+    [kindId],
+  );
+  if (page === undefined) return <Skeleton lines={8} />;
+  if (page === null) return <p>Couldn't load the documentation for this component type. Reopen it to try again.</p>;
   // Strip the heading, because the dialog already shows the title.
-  return <MarkdownView source={page.text.replace(/^# .*\n/, "")} />;
+  return <MarkdownView source={page.replace(/^# .*\n/, "")} />;
 }
 
 /** Explains how a component type is priced under each billing mode. */

@@ -11,6 +11,7 @@ import { formatMoney, formatNumber, formatUtilization, NO_VALUE } from "#src/cor
 import { clamp } from "#src/core/util/numbers.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import fields from "#src/editor/widgets/fields/field.module.css";
 import { useIsDisabled } from "#src/editor/widgets/fields/field-store.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
@@ -138,7 +139,7 @@ function MachineList({ node, kind, current, onChoose }: MachineListProps): JSX.E
         tabIndex={-1}
         className={styles["list"]}
         hidden={options.length === 0}
-        onMouseDown={(event) => event.preventDefault()}
+        onMouseDown={keepFocus}
         onScroll={({ currentTarget: { scrollTop, scrollHeight } }) =>
           setFirstVisible(Math.floor((scrollTop / scrollHeight) * options.length) || 0)
         }

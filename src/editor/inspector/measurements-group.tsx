@@ -4,7 +4,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { calibrationPortSlice, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useIsRedacted, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector.module.css";
 import { InspectorGroup, setGroupOpen } from "./inspector-group.tsx";
@@ -21,7 +21,7 @@ export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGro
   const session = useSessionCommands();
   const port = useUi(calibrationPortSlice);
   const isReadOnly = useIsReadOnly();
-  const isRedacted = useSession(({ redaction }) => redaction !== null);
+  const isRedacted = useIsRedacted();
   const content = useRef<HTMLDivElement>(null);
   const request = useUi(settingsRequestSlice, (current) => (current?.setting === "measurements" ? current : null));
   useEffect(() => {

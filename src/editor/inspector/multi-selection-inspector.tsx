@@ -4,15 +4,17 @@ import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
+import { groupBy, idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
-import { ActionButton, InspectorFrame } from "./inspector-frame.tsx";
+import { InspectorFrame } from "./inspector-frame.tsx";
 import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
 import { NodeList } from "./node-list.tsx";
 import { groupSettings, mainSettingsOf } from "./setting-groups.ts";
@@ -42,14 +44,14 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
       <div className={styles["section"]}>
         <p className={styles["quiet"]}>{totals}</p>
         <div className={styles["actions"]}>
-          <ActionButton id="duplicate" icon={<Copy size={14} />}>
+          <ActionLabel id="duplicate" variant="default" icon={<Copy size={14} />}>
             Duplicate
-          </ActionButton>
-          <ActionButton id="delete" icon={<Trash2 size={14} />}>
+          </ActionLabel>
+          <ActionLabel id="delete" variant="default" icon={<Trash2 size={14} />}>
             Delete
-          </ActionButton>
-          <ActionButton id="remove-from-view" />
-          <ActionButton id="delete-from-design" />
+          </ActionLabel>
+          <ActionLabel id="remove-from-view" variant="default" />
+          <ActionLabel id="delete-from-design" variant="default" />
         </div>
       </div>
       {kind === undefined || kind.form.length === 0 ? (
@@ -61,13 +63,7 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
       ) : (
         <>
           <SharedSettings key={kind.id} nodes={selectedNodes} kind={kind} />
-          <InspectorGroup
-            title="Components"
-            summary={selectedNodes
-              .slice(0, 8)
-              .map(({ id, name }) => name ?? id)
-              .join(", ")}
-          >
+          <InspectorGroup title="Components" summary={selectedNodes.slice(0, 8).map(recordName).join(", ")}>
             <NodeList nodes={selectedNodes} />
           </InspectorGroup>
         </>
@@ -131,20 +127,13 @@ const setSettingOnNodes: Command<{
   applyEach(design, ids, (changed, id) => setNodeSetting(changed, { id, key, value }));
 
 function formatSelectionCounts(nodeCount: number, edges: number, annotations: number): readonly string[] {
-  return [
-    nodeCount === 0 ? "" : formatQuantity(nodeCount, "component"),
-    edges === 0 ? "" : formatQuantity(edges, "connection"),
-    annotations === 0 ? "" : formatQuantity(annotations, "annotation"),
-  ].filter((label) => label !== "");
+  const counts = { component: nodeCount, connection: edges, annotation: annotations };
+  return Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : formatQuantity(count, noun)));
 }
 
 function formatKindCounts(nodes: readonly DesignNode[]): string {
-  const counts = new Map<string, number>();
-  for (const { kind } of nodes) {
-    const title = (catalog.get(kind)?.title ?? kind).toLowerCase();
-    addTo(counts, title, 1);
-  }
-  return [...counts].map(([title, count]) => (count === 1 ? title : `${count} × ${title}`)).join(", ");
+  const groups = groupBy(nodes, ({ kind }) => (catalog.get(kind)?.title ?? kind).toLowerCase());
+  return [...groups].map(([title, { length }]) => (length === 1 ? title : `${length} × ${title}`)).join(", ");
 }
 
 /** Returns the settings that are equal on all nodes, and the names of the settings that differ. */

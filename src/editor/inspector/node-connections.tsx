@@ -1,20 +1,16 @@
 import { ArrowLeft, ArrowRight } from "lucide-react";
-import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
 
-interface NodeConnectionsProps {
-  readonly design: Design;
-  readonly node: DesignNode;
-}
-
 /** Lists a component's incoming and outgoing connections in call order. Clicking a row selects the connection. */
-export function NodeConnections({ design, node }: NodeConnectionsProps) {
+export function NodeConnections({ node }: { readonly node: DesignNode }) {
+  const design = useDesign();
   const incoming = edgesTo(design, node.id);
   const outgoing = edgesFrom(design, node.id);
   if (incoming.length + outgoing.length === 0) return null;

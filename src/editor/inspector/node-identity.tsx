@@ -9,15 +9,16 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
 import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
+import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
 import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
-import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
-import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
+import { Menu } from "#src/editor/widgets/menu.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
@@ -48,13 +49,13 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
       {kind.isContainer ? null : <DescriptionField node={node} />}
       <LogoField node={node} kind={kind} />
       <div className={styles["actions"]}>
-        <KindMenuButton design={design} node={node} label="Change type" />
+        <KindMenuButton node={node} label="Change type" />
         <Button size="small" icon={<BookOpen />} onClick={() => setPageOpen(true)}>
           How it's modeled
         </Button>
       </div>
       <PresetNote node={node} kind={kind} />
-      <KindPageDialog kind={kind} open={isPageOpen} onClose={() => setPageOpen(false)} />
+      {isPageOpen && <KindPageDialog kind={kind} onClose={() => setPageOpen(false)} />}
     </InspectorGroup>
   );
 }
@@ -83,7 +84,7 @@ function LogoField({ node, kind }: Omit<NodeProps, "design">): JSX.Element | nul
       <SelectField
         label="Logo"
         value={current ?? ""}
-        options={[{ value: "", label: "None" }, ...products.map((value) => ({ value, label: value }))]}
+        options={optionsOf(["", ...products], (product) => product || "None")}
         disabled={isNamed}
         onChange={(product) =>
           run(`Set logo of ${recordName(node)}`, setProduct, { id: node.id, product: product || null })
@@ -93,11 +94,7 @@ function LogoField({ node, kind }: Omit<NodeProps, "design">): JSX.Element | nul
   );
 }
 
-export function KindMenuButton({
-  design,
-  node,
-  label,
-}: Omit<NodeProps, "kind"> & { readonly label: string }): JSX.Element {
+export function KindMenuButton({ node, label }: { readonly node: DesignNode; readonly label: string }): JSX.Element {
   return (
     <Menu
       trigger={
@@ -105,14 +102,9 @@ export function KindMenuButton({
           {label}
         </Button>
       }
-      items={<KindEntries design={design} node={node} />}
+      items={<KindEntries node={node} />}
     />
   );
-}
-
-/** Mounts only while the menu is open, because it tries every component type on the design. */
-function KindEntries({ design, node }: Omit<NodeProps, "kind">): JSX.Element {
-  return <MenuEntries entries={useKindMenu(design, node)} />;
 }
 
 export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {

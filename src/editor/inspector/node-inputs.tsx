@@ -6,6 +6,7 @@ import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
 import { isExpandable, toggleExpanded, useIsExpanded } from "#src/editor/shared/shard-view.ts";
@@ -14,7 +15,6 @@ import { useAction, useDiagram, useSessionCommands } from "#src/editor/ui-store/
 import { ClientJourneys } from "./client-journeys.tsx";
 import { HostingField, OverrideNotice, ProductField } from "./deployment-fields.tsx";
 import styles from "./inspector.module.css";
-import { ActionButton } from "./inspector-frame.tsx";
 import { InspectorSection } from "./inspector-group.tsx";
 import { MachinePicker } from "./machine-picker.tsx";
 import type { NodeProps } from "./node-identity.tsx";
@@ -44,7 +44,7 @@ export function ProductInputs({ node, kind, names }: Omit<NodeInputsProps, "desi
   if (deployment === null && kind.presets.length === 0) return null;
   if (kind.isContainer || kind.role === "source") return <ProductField node={node} kind={kind} />;
   return (
-    <InspectorSection title="Product" action={<ActionButton id="compare-with" variant="quiet" />}>
+    <InspectorSection title="Product" action={<ActionLabel id="compare-with" />}>
       <ProductField node={node} kind={kind} />
       {deployment?.isEmbedded ? <p className={styles["remark"]}>Runs on its caller's machine.</p> : null}
       {deployment === null || deployment.isEmbedded ? null : (
@@ -68,7 +68,7 @@ export function CapacityInputs(props: NodeInputsProps): JSX.Element {
       {names.length === 0 ? (
         <div className={styles["bar"]}>
           <span className={styles["quiet"]}>A component has no capacity or latency until it has a type.</span>
-          <KindMenuButton design={design} node={node} label="Choose type" />
+          <KindMenuButton node={node} label="Choose type" />
         </div>
       ) : null}
       <Counts {...props} names={counts} />

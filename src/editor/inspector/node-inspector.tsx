@@ -55,7 +55,7 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       title={name}
       subtitle={node.guessed?.["kind"] === "position" ? `${kind.title} (guessed)` : kind.title}
     >
-      <AnalysisErrors design={design} id={node.id} />
+      <AnalysisErrors id={node.id} />
       <div ref={answer} className={styles["answer"]}>
         {kind.role === "source" || kind.isContainer ? null : <NodeStatus id={node.id} />}
         <LeadFixes nodeId={node.id} />
@@ -68,19 +68,17 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       >
         <CapacityInputs design={design} node={analyzed} kind={kind} form={form} names={names} />
       </div>
-      <NodeTargets design={design} node={node} />
+      <NodeTargets node={node} />
       <ProductInputs node={analyzed} kind={kind} names={names} />
       <AllSettings node={node} form={form} shown={names} hasCost={!kind.isContainer} />
       <NodeResources id={node.id} />
       <NodeBill id={node.id} name={name} />
-      {kind.isContainer && typeof node.settings?.["cores"] !== "number" ? null : (
-        <NodeMetricsGroup design={design} node={node} />
-      )}
+      {kind.isContainer && typeof node.settings?.["cores"] !== "number" ? null : <NodeMetricsGroup node={node} />}
       {canCalibrate(kind) && (
         <MeasurementsGroup target={{ type: "component", id: node.id }} measurements={node.measurements} />
       )}
-      <NodeConnections design={design} node={node} />
-      <TraitsGroup design={design} owner={node} />
+      <NodeConnections node={node} />
+      <TraitsGroup owner={node} />
       <DataModelGroups design={design} node={node} />
       <NodeRationale design={design} node={node} kind={kind} />
       <NodeIdentity design={design} node={node} kind={kind} />

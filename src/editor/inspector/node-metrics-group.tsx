@@ -1,7 +1,7 @@
 import type { JSX } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
 import { availableCacheMetrics, cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
@@ -15,7 +15,7 @@ import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { shardTable } from "#src/io/report/tables/shard-table.ts";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
@@ -23,11 +23,10 @@ import { MetricGroup } from "./metric-group.tsx";
 import { NodeMetrics } from "./node-metrics.tsx";
 
 interface NodeMetricsGroupProps {
-  readonly design: Design;
   readonly node: DesignNode;
 }
 
-export function NodeMetricsGroup({ design, node }: NodeMetricsGroupProps): JSX.Element | null {
+export function NodeMetricsGroup({ node }: NodeMetricsGroupProps): JSX.Element | null {
   const summary = useSession((state) => summarizeMetrics(state, node.id));
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(node.id));
   if (summary === null) return null;
@@ -35,7 +34,7 @@ export function NodeMetricsGroup({ design, node }: NodeMetricsGroupProps): JSX.E
     <InspectorGroup title="Metrics" summary={live === undefined ? summary : summarizeLive(live)}>
       <NodeMetrics node={node} />
       {replicasPerShardOf(node.settings) > 0 ? <NodeMetrics node={replicaSetNode(node)} title="Replicas" /> : null}
-      <ShardTable design={design} node={node} />
+      <ShardTable node={node} />
       <CacheMetricsSection node={node} />
     </InspectorGroup>
   );
@@ -58,7 +57,8 @@ function summarizeLive({ isDown, arrivalsPerSecond, offeredUtilization }: LiveNo
   return `Simulated: ${utilization}${formatRateOf(arrivalsPerSecond)}`;
 }
 
-function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null {
+function ShardTable({ node }: NodeMetricsGroupProps): JSX.Element | null {
+  const design = useDesign();
   const sharding = useSession((state) =>
     state.report?.data.sharding.find(({ perShard }) => perShard.every((shard) => shard.node === node.id)),
   );
@@ -67,7 +67,7 @@ function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null
   );
 }
 
-function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
+function CacheMetricsSection({ node }: NodeMetricsGroupProps) {
   const { id, name = id } = node;
   const cache = useSession((state) => findById(state.report?.nodes, id)?.cache);
   if (cache === undefined) return null;
@@ -75,7 +75,7 @@ function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   return (
     <section className={styles["section"]}>
       <MetricGroup title="Cached content">
-        {metricEntries(cacheMetrics, cache, name, keys, (key) => ({ of: "cache", id, figure: key }))}
+        {metricEntries(cacheMetrics, cache, name, keys, { of: "cache", id })}
       </MetricGroup>
     </section>
   );

@@ -60,14 +60,11 @@ function renderOptionalMetrics(report: NodeReport, name: string): ReactNode {
   const skew = ["busiestOverMean"] as const;
   return (
     <>
-      {metricEntries(workloadMetrics, report, name, work, (key) => ({ of: "work", id, figure: key }))}
-      {peakBacklog &&
-        metricEntries(peakBacklogMetrics, peakBacklog, name, peak, (key) => ({ of: "peak-backlog", id, figure: key }))}
-      {imbalance &&
-        metricEntries(imbalanceMetrics, imbalance, name, skew, (key) => ({ of: "imbalance", id, figure: key }))}
-      {rateLimit &&
-        metricEntries(rateLimitMetrics, rateLimit, name, limit, (key) => ({ of: "rate-limit", id, figure: key }))}
-      {metricEntries(retryMetrics, report, name, retries, (key) => ({ of: "retries", id, figure: key }))}
+      {metricEntries(workloadMetrics, report, name, work, { of: "work", id })}
+      {peakBacklog && metricEntries(peakBacklogMetrics, peakBacklog, name, peak, { of: "peak-backlog", id })}
+      {imbalance && metricEntries(imbalanceMetrics, imbalance, name, skew, { of: "imbalance", id })}
+      {rateLimit && metricEntries(rateLimitMetrics, rateLimit, name, limit, { of: "rate-limit", id })}
+      {metricEntries(retryMetrics, report, name, retries, { of: "retries", id })}
     </>
   );
 }
@@ -83,7 +80,7 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   return (
     <section className={styles["section"]}>
       <MetricGroup title={title ?? `Steady state at ${formatMultiple(load)} load`}>
-        {metricEntries(nodeMetrics, report, name, keys, (key) => ({ of: "node", id, figure: key }))}
+        {metricEntries(nodeMetrics, report, name, keys, { of: "node", id })}
         {renderOptionalMetrics(report, name)}
       </MetricGroup>
       <PriorityAndQuotaMetrics report={report} />
@@ -105,7 +102,7 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
   const keys = ["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const;
   return (
     <MetricGroup title={capitalize(name)}>
-      {metricEntries(priorityMetrics, row, name, keys, (key) => ({ of: "priority", id, priority, figure: key }))}
+      {metricEntries(priorityMetrics, row, name, keys, { of: "priority", id, priority })}
     </MetricGroup>
   );
 }
@@ -116,7 +113,7 @@ function QuotaMetricList({ id, row }: { readonly id: string; readonly row: Quota
   const name = useSession(({ design }) => journeyName(design, journey));
   return (
     <MetricGroup title={`Per-user rate limit for ${name}`}>
-      {metricEntries(quotaMetrics, row, name, keys, (key) => ({ of: "quota", id, journey, figure: key }))}
+      {metricEntries(quotaMetrics, row, name, keys, { of: "quota", id, journey })}
     </MetricGroup>
   );
 }

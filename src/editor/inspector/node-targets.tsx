@@ -1,21 +1,17 @@
 import { type JSX, useMemo } from "react";
 import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import { describeTargetGroups, targetGuess } from "#src/core/assumptions/target-guess.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
 
-interface NodeTargetsProps {
-  readonly design: Design;
-  readonly node: DesignNode;
-}
-
 /** Sets the target group of all of a router's connections. Neither option is selected if only some are copies. */
-export function NodeTargets({ design, node }: NodeTargetsProps): JSX.Element | null {
+export function NodeTargets({ node }: { readonly node: DesignNode }): JSX.Element | null {
+  const design = useDesign();
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const groups = useMemo(() => describeTargetGroups(design, node), [design, node]);

@@ -1,11 +1,11 @@
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
-import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import type { DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { routableUsesOf, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
 import { callCountOf } from "#src/core/metrics/edge-uses.ts";
 import { isObject } from "#src/core/util/collections.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
@@ -14,23 +14,22 @@ import styles from "./inspector.module.css";
 
 const labels = {
   calls: {
-    same: "All journeys make the same number of calls.",
-    apart: "Set calls by journey",
-    together: "Use one value",
+    uniformNote: "All journeys make the same number of calls.",
+    splitLabel: "Set calls by journey",
+    mergeLabel: "Use one value",
     title: "Calls per request, by journey",
-    empty: "none",
+    emptyPlaceholder: "none",
   },
   work: {
-    same: "Work per call is the same for all journeys.",
-    apart: "Set work by journey",
-    together: "Use one work value",
+    uniformNote: "Work per call is the same for all journeys.",
+    splitLabel: "Set work by journey",
+    mergeLabel: "Use one work value",
     title: "Work per call, by journey",
-    empty: "1",
+    emptyPlaceholder: "1",
   },
 } as const;
 
 interface PerJourneySettingProps {
-  readonly design: Design;
   readonly edge: DesignEdge;
   readonly setting: keyof typeof labels;
 }
@@ -39,14 +38,9 @@ interface PerJourneySettingProps {
  * Edits a connection's call count or relative work per journey. An empty field means no calls, or the default work of
  * 1.
  */
-export function PerJourneySetting({ design, edge, setting }: PerJourneySettingProps) {
-  const {
-    same: uniformNote,
-    apart: splitLabel,
-    together: mergeLabel,
-    title,
-    empty: emptyPlaceholder,
-  } = labels[setting];
+export function PerJourneySetting({ edge, setting }: PerJourneySettingProps) {
+  const design = useDesign();
+  const { uniformNote, splitLabel, mergeLabel, title, emptyPlaceholder } = labels[setting];
   const session = useSessionCommands();
   const settingValue = edge.settings?.[setting];
   const byJourney = parseAmountsByJourney(settingValue);

@@ -4,6 +4,7 @@ import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { appendTo, ascending, excluding, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
+import type { Option } from "#src/editor/widgets/fields/options.ts";
 
 /** Counts that users change one at a time. */
 export const countSettings: readonly string[] = [
@@ -99,10 +100,7 @@ function candidatesOf(kind: ComponentKind, settings: Settings | undefined): read
 }
 
 /** Returns a setting's choices, without the one that unsets it. */
-export function choicesOf(
-  { form }: ComponentKind,
-  name: string,
-): readonly { readonly value: string; readonly label: string }[] {
+export function choicesOf({ form }: ComponentKind, name: string): readonly Option[] {
   const choices = form.find((field) => field.name === name)?.choices ?? [];
   return choices.flatMap(({ value, title }) => (value === "" ? [] : { value, label: title }));
 }

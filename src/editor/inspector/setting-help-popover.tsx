@@ -1,6 +1,8 @@
 import { Info } from "lucide-react";
-import type { SettingSource } from "#src/core/design/setting-builders.ts";
+import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
@@ -17,17 +19,11 @@ export function ConfidenceBadge({ source: { confidence } }: { readonly source: S
   return <Badge tone={confidence === "estimate" ? "near" : "neutral"}>{confidenceLabels[confidence]}</Badge>;
 }
 
-interface SourceNoteProps {
-  readonly title: string;
-  readonly help: string;
-  /** The formatted default, or null if the setting has no default. */
-  readonly defaultText: string | null;
-  readonly range: string | null;
-  readonly source: SettingSource;
-}
-
 /** A popover that explains a setting and cites the source of its default. */
-export function SourceNote({ title, help, defaultText, range, source }: SourceNoteProps) {
+export function SourceNote({ field }: { readonly field: SettingField }) {
+  const { title, help, source } = field;
+  const defaultText = formatDefaultValue(field);
+  const range = formatAllowedRange(field);
   return (
     <Popover
       label={title}
@@ -49,4 +45,11 @@ export function SourceNote({ title, help, defaultText, range, source }: SourceNo
       </div>
     </Popover>
   );
+}
+
+function formatAllowedRange({ minimum, maximum, unit }: SettingField): string | null {
+  if (minimum === undefined && maximum === undefined) return null;
+  if (maximum === undefined) return `At least ${formatSetting(minimum, unit)}.`;
+  if (minimum === undefined) return `At most ${formatSetting(maximum, unit)}.`;
+  return `From ${formatSetting(minimum, unit)} to ${formatSetting(maximum, unit)}.`;
 }

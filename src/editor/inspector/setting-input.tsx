@@ -4,7 +4,6 @@ import type { JsonValue } from "#src/core/design/document.ts";
 import { ownField } from "#src/core/design/json-value.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -15,6 +14,7 @@ import { closeSettings, settingsRequestSlice } from "#src/editor/shared/show-set
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useIsDisabled } from "#src/editor/widgets/fields/field-store.ts";
+import type { Option } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
@@ -39,7 +39,7 @@ interface SettingInputProps extends Pick<FieldRowProps, "layout"> {
   /** The value that applies while the setting is unset, if that isn't its default. */
   readonly fallback?: number | string | undefined;
   /** Shows a choice as a row of buttons with these labels. */
-  readonly segments?: readonly { readonly value: string; readonly label: string }[] | undefined;
+  readonly segments?: readonly Option[] | undefined;
 }
 
 /** The units in which engineers quote these sizes. */
@@ -127,13 +127,7 @@ function SettingRow({
           onChange={(next) => ranges.onChange(field, next)}
         />
       )}
-      <SourceNote
-        title={title}
-        help={field.help}
-        defaultText={formatDefaultValue(field)}
-        range={formatAllowedRange(field)}
-        source={field.source}
-      />
+      <SourceNote field={field} />
     </>
   );
   return (
@@ -283,11 +277,4 @@ function Control({
         />
       );
   }
-}
-
-function formatAllowedRange({ minimum, maximum, unit }: SettingField): string | null {
-  if (minimum === undefined && maximum === undefined) return null;
-  if (maximum === undefined) return `At least ${formatSetting(minimum, unit)}.`;
-  if (minimum === undefined) return `At most ${formatSetting(maximum, unit)}.`;
-  return `From ${formatSetting(minimum, unit)} to ${formatSetting(maximum, unit)}.`;
 }

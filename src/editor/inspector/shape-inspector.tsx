@@ -9,14 +9,14 @@ import styles from "./inspector.module.css";
 import { InspectorFrame } from "./inspector-frame.tsx";
 import { DescriptionField, KindMenuButton, type NodeProps } from "./node-identity.tsx";
 
-export function ShapeInspector({ design, node }: NodeProps): JSX.Element {
+export function ShapeInspector({ node }: NodeProps): JSX.Element {
   const { run } = useSessionCommands();
   const { id, name = "", shape = "" } = node;
   return (
     <InspectorFrame title={name || capitalize(shape)} subtitle="Shape">
       <p className={styles["quiet"]}>This shape and its connections carry no traffic until you choose a type.</p>
       <div className={styles["actions"]}>
-        <KindMenuButton design={design} node={node} label="Choose type" />
+        <KindMenuButton node={node} label="Choose type" />
       </div>
       <FieldRow isWide>
         <TextField

@@ -1,24 +1,20 @@
 import type { JSX } from "react";
 import { applicableTraits, formatTraitOwner, guessedTraits } from "#src/core/assumptions/trait-guess.ts";
 import { setTraits } from "#src/core/design/commands/setting-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
 import type { TraitId } from "#src/core/design/traits.ts";
 import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
 import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/core/inference/traits/traits.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
 
-interface TraitsGroupProps {
-  readonly design: Design;
-  readonly owner: TraitOwner;
-}
-
-export function TraitsGroup({ design, owner }: TraitsGroupProps): JSX.Element | null {
+export function TraitsGroup({ owner }: { readonly owner: TraitOwner }): JSX.Element | null {
+  const design = useDesign();
   const session = useSessionCommands();
   const traits = applicableTraits(design, owner);
   if (traits.length === 0) return null;
@@ -34,11 +30,11 @@ export function TraitsGroup({ design, owner }: TraitsGroupProps): JSX.Element | 
         label={capitalize(traitTexts[id].label)}
         hint={`If yes: ${traitTexts[id].meaning}.${guessed.has(id) ? ` Guessed from “${guessed.get(id)}”.` : ""}`}
         value={String(owner.traits?.[id] ?? "guess")}
-        options={[
-          { value: "guess", label: suggestedTraits(owner).has(id) ? "Yes (guessed)" : "No (guessed)" },
-          { value: "true", label: "Yes" },
-          { value: "false", label: "No" },
-        ]}
+        options={labeledOptions({
+          guess: suggestedTraits(owner).has(id) ? "Yes (guessed)" : "No (guessed)",
+          true: "Yes",
+          false: "No",
+        })}
         onChange={(value) => {
           session.runOrNotify(`Set ${traitTexts[id].label} of ${formatTraitOwner(design, owner)}`, setTraits, {
             of: table,

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from "react";
 import type { MachineChoice } from "#src/core/component-api/deployment/with-machine.ts";
 import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
-import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsRedacted, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 /** Canceling a batch would restart the worker, so batches are small and run to their end. */
 const batchSize = 3;
@@ -19,7 +19,7 @@ export function useMachineOutcomes(
   const revision = useSession((state) => state.modelRevision);
   const load = useLoad();
   const whatIfEffects = useSession((state) => state.whatIfEffects);
-  const isRedacted = useSession((state) => state.redaction !== null);
+  const isRedacted = useIsRedacted();
   const isEditing = useSession((state) => state.isEditing);
   const trial = useMemo(
     () => ({

@@ -25,7 +25,6 @@ const sections = [...modelAccuracyTable, hardCaseAccuracy];
 
 const columns: readonly Column<AccuracyRow>[] = [
   {
-    id: "model",
     header: "Model",
     width: "20%",
     sortValue: (row) => row.model,
@@ -38,30 +37,30 @@ const columns: readonly Column<AccuracyRow>[] = [
       </span>
     ),
   },
-  { id: "figure", header: "Metric", width: "15%", cell: (row) => row.figure },
-  { id: "against", header: "Compared with", width: "20%", cell: (row) => row.against },
-  { id: "cases", header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
-  percentColumn("mean", "Mean error", (row) => row.meanErrorPercent),
-  percentColumn("worst", "Max error", (row) => row.worstErrorPercent),
-  percentColumn("allowed", "Tolerance", (row) => row.tolerancePercent),
-  { id: "case", header: "Worst case", width: "13%", cell: (row) => row.worstCase },
-  { id: "breaks", header: "Limitations", width: "16%", cell: (row) => row.breaksWhere },
+  { header: "Metric", width: "15%", cell: (row) => row.figure },
+  { header: "Compared with", width: "20%", cell: (row) => row.against },
+  { header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
+  percentColumn("Mean error", (row) => row.meanErrorPercent),
+  percentColumn("Max error", (row) => row.worstErrorPercent),
+  percentColumn("Tolerance", (row) => row.tolerancePercent),
+  { header: "Worst case", width: "13%", cell: (row) => row.worstCase },
+  { header: "Limitations", width: "16%", cell: (row) => row.breaksWhere },
 ];
 
-function percentColumn<Row>(id: string, header: string, percentOf: (row: Row) => number): Column<Row> {
-  return { id, header, align: "end", sortValue: percentOf, cell: (row) => formatErrorPercent(percentOf(row)) };
+function percentColumn<Row>(header: string, percentOf: (row: Row) => number): Column<Row> {
+  return { header, align: "end", sortValue: percentOf, cell: (row) => formatErrorPercent(percentOf(row)) };
 }
 
 function differenceColumns(firstHeader: string): readonly Column<SolverDifferenceRow>[] {
   return [
-    { id: "name", header: firstHeader, width: "22%", cell: (row) => row.name },
-    { id: "cases", header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
-    percentColumn("within", "Within confidence interval", (row) => row.withinIntervalPercent),
-    { id: "median", header: "Median", align: "end", cell: (row) => formatErrorPercent(row.medianPercent) },
-    { id: "p90", header: "p90", align: "end", cell: (row) => formatErrorPercent(row.p90Percent) },
-    { id: "p99", header: "p99", align: "end", cell: (row) => formatErrorPercent(row.p99Percent) },
-    percentColumn("worst", "Max", (row) => row.worstPercent),
-    { id: "case", header: "Worst case", width: "28%", cell: (row) => row.worstCase },
+    { header: firstHeader, width: "22%", cell: (row) => row.name },
+    { header: "Cases", align: "end", sortValue: (row) => row.cases, cell: (row) => row.cases },
+    percentColumn("Within confidence interval", (row) => row.withinIntervalPercent),
+    { header: "Median", align: "end", cell: (row) => formatErrorPercent(row.medianPercent) },
+    { header: "p90", align: "end", cell: (row) => formatErrorPercent(row.p90Percent) },
+    { header: "p99", align: "end", cell: (row) => formatErrorPercent(row.p99Percent) },
+    percentColumn("Max", (row) => row.worstPercent),
+    { header: "Worst case", width: "28%", cell: (row) => row.worstCase },
   ];
 }
 const metricColumns = differenceColumns("Metric");

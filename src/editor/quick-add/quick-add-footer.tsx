@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { startTimer } from "#src/editor/widgets/schedule.ts";
@@ -44,7 +45,7 @@ export function QuickAddFooter({ plan, canComplete, onApplyFix }: QuickAddFooter
             <button
               type="button"
               className={styles["remedy"]}
-              onPointerDown={(event) => event.preventDefault()}
+              onPointerDown={keepFocus}
               onClick={() => onApplyFix(fix.replacement, fix.at)}
             >
               {isolateRtl(fix.label)}

@@ -5,6 +5,7 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import { type Completion, completeAt } from "#src/editor/shared/text-syntax/complete-at.ts";
 import { highlight } from "#src/editor/shared/text-syntax/highlight.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import styles from "./quick-add.module.css";
@@ -49,7 +50,7 @@ export function SuggestionList({ choices, onSelect }: SuggestionListProps) {
             type="button"
             className={styles["suggestion"]}
             tabIndex={-1}
-            onPointerDown={(event) => event.preventDefault()}
+            onPointerDown={keepFocus}
             onClick={() => onSelect(choice)}
           >
             {choice.kind && <ComponentTile kind={choice.kind} size={20} variant="soft" />}

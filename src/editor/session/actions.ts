@@ -53,9 +53,9 @@ export interface ActionRegistry {
   register(actions: readonly Action[]): () => void;
 }
 
-export function createActionRegistry(): ActionRegistry {
+export function createActionRegistry(initial: readonly Action[] = []): ActionRegistry {
   const store = createStore<{ readonly actions: readonly RegisteredAction[] }>(() => ({ actions: [] }));
-  return {
+  const registry: ActionRegistry = {
     store,
     register(definitions) {
       const added = definitions.map(
@@ -68,6 +68,8 @@ export function createActionRegistry(): ActionRegistry {
       return () => store.setState(({ actions: all }) => ({ actions: excluding(all, added) }));
     },
   };
+  registry.register(initial);
+  return registry;
 }
 
 export function requireEditable(state: SessionState): string | null {
@@ -315,4 +317,8 @@ function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
 
 function requireComponents(state: SessionState): string | null {
   return state.design.nodes.size === 0 ? "The design is empty." : requireEditable(state);
+}
+
+export function requireContent({ design }: SessionState): string | null {
+  return canvasItemCount(design) === 0 ? "The design is empty." : null;
 }

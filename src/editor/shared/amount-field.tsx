@@ -1,7 +1,7 @@
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
-import { fieldUnit, formatInLargerUnit, sizeUnitOf, toDisplayUnit, toFileUnit } from "./amount-units.ts";
+import { formatInLargerUnit, sizeUnitOf, toDisplayUnit, toFileUnit, unitLabels } from "./amount-units.ts";
 
 export type ByteUnit = Parameters<typeof sizeUnitOf>[0];
 
@@ -20,8 +20,11 @@ interface AmountFieldProps {
 /** A numeric field that converts between the file format's unit and the display unit. */
 export function AmountField({ field, value, placeholder, hasStepper = false, byteUnit, onWrite }: AmountFieldProps) {
   const { title, unit: fileUnit, input, defaultValue, minimum, maximum } = field;
-  const [unit, scale] = byteUnit === undefined ? [fieldUnit(fileUnit).unit, 1] : sizeUnitOf(byteUnit, value ?? 0);
+  const [unit, scale] = byteUnit === undefined ? [unitLabels[fileUnit], 1] : sizeUnitOf(byteUnit, value ?? 0);
   const display = (amount: number): number => toDisplayUnit(amount / scale, fileUnit);
+  const [min, max, stepFrom] = [minimum, maximum, defaultValue].map((amount) =>
+    typeof amount === "number" ? display(amount) : undefined,
+  );
   const larger = value === null || scale > 1 ? null : formatInLargerUnit(value, fileUnit);
   return (
     <NumberField
@@ -30,15 +33,12 @@ export function AmountField({ field, value, placeholder, hasStepper = false, byt
       placeholder={placeholder === "none" && byteUnit !== undefined ? "not set" : placeholder}
       hasStepper={hasStepper}
       integer={input === "integer" && scale === 1}
-      {...definedFields({ unit })}
+      {...definedFields({ unit, min, max, stepFrom })}
       // A placeholder such as "4 GB" or "none" takes no unit.
       isUnitHidden={
         value === null &&
         ((fileUnit === "bytes" && defaultValue !== null) || (placeholder === "none" && byteUnit === undefined))
       }
-      {...(minimum === undefined ? {} : { min: display(minimum) })}
-      {...(maximum === undefined ? {} : { max: display(maximum) })}
-      {...(typeof defaultValue === "number" ? { stepFrom: display(defaultValue) } : {})}
       hint={larger === null ? undefined : `Equals ${larger}.`}
       onCommit={(amount) => onWrite(toFileUnit(amount * scale, fileUnit))}
       onClear={() => onWrite(undefined)}

@@ -4,29 +4,22 @@ import { formatBytes, formatDurationMs, formatMoney, formatNumber } from "#src/c
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** The display unit of a setting. Ratios are shown as percentages, and other values use the file format's unit. */
-export interface FieldUnit {
-  readonly unit: string | undefined;
-  readonly perFileUnit: number;
-}
-
-const units: Readonly<Record<Unit, FieldUnit>> = {
-  "": { unit: undefined, perFileUnit: 1 },
-  ms: { unit: "ms", perFileUnit: 1 },
-  "per second": { unit: "/s", perFileUnit: 1 },
-  ratio: { unit: "%", perFileUnit: 100 },
-  bytes: { unit: "B", perFileUnit: 1 },
-  hours: { unit: "h", perFileUnit: 1 },
-  minutes: { unit: "min", perFileUnit: 1 },
-  count: { unit: undefined, perFileUnit: 1 },
-  days: { unit: "days", perFileUnit: 1 },
-  years: { unit: "years", perFileUnit: 1 },
-  factor: { unit: "×", perFileUnit: 1 },
-  dollars: { unit: "$", perFileUnit: 1 },
+export const unitLabels: Readonly<Record<Unit, string | undefined>> = {
+  "": undefined,
+  ms: "ms",
+  "per second": "/s",
+  ratio: "%",
+  bytes: "B",
+  hours: "h",
+  minutes: "min",
+  count: undefined,
+  days: "days",
+  years: "years",
+  factor: "×",
+  dollars: "$",
 };
 
-export function fieldUnit(unit: Unit): FieldUnit {
-  return units[unit];
-}
+const displayScaleOf = (unit: Unit): number => (unit === "ratio" ? 100 : 1);
 
 /** Returns a unit and its bytes. A size that's whole only in the binary unit uses that: 512 MiB, not 536.870912 MB. */
 export function sizeUnitOf(unit: "kB" | "MB" | "GB", bytes: number): readonly [string, number] {
@@ -36,11 +29,11 @@ export function sizeUnitOf(unit: "kB" | "MB" | "GB", bytes: number): readonly [s
 
 /** Converts to the display unit. Rounds the result so that 0.07 × 100 is exactly 7. */
 export function toDisplayUnit(value: number, unit: Unit): number {
-  return roundToDigits(value * units[unit].perFileUnit, 12);
+  return roundToDigits(value * displayScaleOf(unit), 12);
 }
 
 export function toFileUnit(value: number, unit: Unit): number {
-  return roundToDigits(value / units[unit].perFileUnit, 12);
+  return roundToDigits(value / displayScaleOf(unit), 12);
 }
 
 /** Formats a large value in a larger unit, such as GB. Returns null if the field's unit is already readable. */

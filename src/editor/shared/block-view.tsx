@@ -79,7 +79,6 @@ function TableView({ table, ...options }: TableOptions & { readonly table: Table
 
   const columns = table.columns.map(
     ({ title, kind }, column): Column<(typeof rows)[number]> => ({
-      id: title,
       header: title,
       align: kind === "number" && column > 0 ? "end" : "start",
       cell({ index, cells, subject }) {

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 
 interface JourneySelectProps {
@@ -14,10 +15,7 @@ interface JourneySelectProps {
 export function JourneySelect({ design, value, onChange, hideLabel = false }: JourneySelectProps): ReactNode {
   const { journey = "", ...effect } = value;
   if (design.journeys.size < 2 && journey === "") return null;
-  const options = ["", ...design.journeys.keys()].map((id) => ({
-    value: id,
-    label: `on ${id === "" ? "all journeys" : journeyName(design, id)}`,
-  }));
+  const options = optionsById(design.journeys.values(), ({ id }) => `on ${journeyName(design, id)}`, "on all journeys");
   return (
     <SelectField
       label="Journey"

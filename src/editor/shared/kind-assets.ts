@@ -1,4 +1,5 @@
 import type { ComponentType } from "react";
+import { createElement, type ReactElement } from "react";
 import { icons } from "#library/icons.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { iconFromSvg } from "./kind-icon.tsx";
@@ -11,6 +12,12 @@ const readmes = import.meta.glob<string>("../../../component-library/*/README.md
 export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: number }>> = mapValues(icons, (svg) =>
   iconFromSvg(svg),
 );
+
+/** Returns the icon of a component type, or undefined if it has none. */
+export function renderKindIcon(kind: string, size = 16): ReactElement | undefined {
+  const Icon = kindIcons.get(kind);
+  return Icon && createElement(Icon, { size });
+}
 
 /** Loads a component type's README as Markdown. Returns null if the type doesn't exist. */
 export async function loadKindPage(kindId: string): Promise<string | null> {

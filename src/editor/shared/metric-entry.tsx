@@ -7,6 +7,7 @@ import {
 } from "#src/core/metrics/definitions/metric-definition.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
+import type { MetricOwner } from "#src/io/report/tables/data-table.ts";
 
 /**
  * Returns labels and values for a list of metrics. Clicking a value opens its explanation.
@@ -18,7 +19,7 @@ export function metricEntries<Row, Key extends string>(
   row: Row,
   subject: string,
   keys: readonly Key[],
-  referenceTo: (key: Key) => MetricReference,
+  owner: MetricOwner,
   texts?: Partial<Record<NoInfer<Key>, string>>,
 ): ReactNode {
   return keys.map((key) => {
@@ -27,7 +28,10 @@ export function metricEntries<Row, Key extends string>(
       <div key={key}>
         <dt>{heading}</dt>
         <dd>
-          <MetricLink metric={referenceTo(key)} label={`${heading.toLowerCase()} of ${subject}`}>
+          <MetricLink
+            metric={{ ...owner, figure: key } as MetricReference}
+            label={`${heading.toLowerCase()} of ${subject}`}
+          >
             {texts?.[key] ?? formatMetricCompact(definitions[key], row)}
           </MetricLink>
         </dd>

@@ -57,17 +57,16 @@ export function loadLayout(): PaneLayout {
   const defaults = defaultLayout();
   const stored = parseJsonOrNull(readStoredText(key));
   if (!isObject(stored)) return defaults;
-  const fields = new Map<string, unknown>(Object.entries(stored));
-  const size = (name: string, { min, max }: Bounds, fallback: number) => {
-    const value = fields.get(name);
-    return typeof value === "number" && value >= min && value <= max ? value : fallback;
+  const size = (name: "right" | "text" | "low", { min, max }: Bounds) => {
+    const value = stored[name];
+    return typeof value === "number" && value >= min && value <= max ? value : defaults[name];
   };
   return {
-    right: size("right", rightPaneBounds, defaults.right),
-    text: size("text", rightPaneBounds, defaults.text),
-    low: size("low", bottomPaneBounds, defaults.low),
-    isLeftFolded: fields.get("isLeftFolded") === true,
-    isRightFolded: fields.get("isRightFolded") !== false,
+    right: size("right", rightPaneBounds),
+    text: size("text", rightPaneBounds),
+    low: size("low", bottomPaneBounds),
+    isLeftFolded: stored["isLeftFolded"] === true,
+    isRightFolded: stored["isRightFolded"] !== false,
   };
 }
 

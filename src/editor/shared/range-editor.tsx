@@ -4,7 +4,7 @@ import type { SettingRange } from "#src/core/design/document.ts";
 import type { Unit } from "#src/core/design/setting-builders.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
-import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
+import { toDisplayUnit, toFileUnit, unitLabels } from "#src/editor/shared/amount-units.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
@@ -31,7 +31,7 @@ interface RangeEditorProps {
 /** Formats a range, such as "800 to 1,200 /s". */
 export function formatBounds([low, high]: SettingRange, unit: Unit): string {
   const formatBound = (amount: number) => formatNumber(toDisplayUnit(amount, unit), { digits: 4 });
-  const unitLabel = fieldUnit(unit).unit;
+  const unitLabel = unitLabels[unit];
   return `${formatBound(low)} to ${formatBound(high)}${unitLabel === undefined ? "" : ` ${unitLabel}`}`;
 }
 
@@ -71,12 +71,7 @@ export function RangeEditor({
           <p>Set the most likely value first, and then add a range around it.</p>
         ) : (
           <FieldScope value={`${fieldScope} range of ${name}`}>
-            <Bounds
-              bounds={{ title, unit, integer, likely }}
-              range={range}
-              onRangeChange={onChange}
-              onRemove={() => onChange(undefined)}
-            />
+            <Bounds {...{ unit, integer, likely, range, onChange }} />
           </FieldScope>
         )}
       </div>
@@ -84,22 +79,19 @@ export function RangeEditor({
   );
 }
 
-interface BoundsProps {
-  readonly bounds: Pick<RangeEditorProps, "title" | "unit" | "integer"> & { readonly likely: number };
-  readonly range: SettingRange | undefined;
-  readonly onRangeChange: (range: SettingRange) => string | null;
-  readonly onRemove: () => void;
+interface BoundsProps extends Pick<RangeEditorProps, "unit" | "integer" | "range" | "onChange"> {
+  readonly likely: number;
 }
 
-function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
-  const { unit, integer, likely } = bounds;
-  const unitLabel = fieldUnit(unit).unit;
+function Bounds({ unit, integer, likely, range, onChange }: BoundsProps) {
+  const shownLikely = toDisplayUnit(likely, unit);
+  const unitLabel = unitLabels[unit];
   const fieldProps = {
     integer,
     ...definedFields({ unit: unitLabel }),
-    stepFrom: toDisplayUnit(likely, unit),
+    stepFrom: shownLikely,
   };
-  const likelyText = formatNumber(toDisplayUnit(likely, unit), { digits: 6 });
+  const likelyText = formatNumber(shownLikely, { digits: 6 });
   return (
     <>
       <div className={styles["bounds"]}>
@@ -107,9 +99,9 @@ function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
           label="Low"
           value={range === undefined ? null : toDisplayUnit(range[0], unit)}
           placeholder={likelyText}
-          max={toDisplayUnit(likely, unit)}
+          max={shownLikely}
           {...fieldProps}
-          onCommit={(low) => onRangeChange([toFileUnit(low, unit), range?.[1] ?? likely])}
+          onCommit={(low) => onChange([toFileUnit(low, unit), range?.[1] ?? likely])}
         />
         <span className={styles["likely"]}>
           <span>Likely</span>
@@ -122,14 +114,14 @@ function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
           label="High"
           value={range === undefined ? null : toDisplayUnit(range[1], unit)}
           placeholder={likelyText}
-          min={toDisplayUnit(likely, unit)}
+          min={shownLikely}
           {...fieldProps}
-          onCommit={(high) => onRangeChange([range?.[0] ?? likely, toFileUnit(high, unit)])}
+          onCommit={(high) => onChange([range?.[0] ?? likely, toFileUnit(high, unit)])}
         />
       </div>
       <p>The likely range of each metric uses these bounds. All assumptions shows which input matters most.</p>
       {range === undefined ? null : (
-        <Button size="small" onClick={onRemove}>
+        <Button size="small" onClick={() => onChange(undefined)}>
           Remove range
         </Button>
       )}

@@ -1,11 +1,12 @@
 import { useStore } from "zustand";
 import { preferences, setReportPreferences } from "#src/editor/ui-store/preferences.ts";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { paperSizes, paperTitles } from "#src/io/report/page-layout.ts";
 import styles from "./report-options.module.css";
 
-const paperOptions = paperSizes.map((value) => ({ value, label: paperTitles[value] }));
+const paperOptions = optionsOf(paperSizes, (size) => paperTitles[size]);
 
 interface ReportOptionsProps {
   /** False for a document that has only one form, such as an interview report. */

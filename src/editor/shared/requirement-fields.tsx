@@ -1,15 +1,13 @@
-import type { Design } from "#src/core/design/document.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
-import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { AmountField } from "./amount-field.tsx";
 import { formatDefaultValue } from "./amount-units.ts";
 import styles from "./requirement-fields.module.css";
 import { setRequirement } from "./set-requirement.ts";
 
 interface RequirementFieldsProps {
-  readonly design: Design;
   /** The heading of the requirement group to show. */
   readonly heading: string;
   /** Omits the advanced fields. */
@@ -17,7 +15,8 @@ interface RequirementFieldsProps {
 }
 
 /** Shows one group of requirement fields in two columns. An unset field shows its default as a placeholder. */
-export function RequirementFields({ design: { requirements }, heading, isShort = false }: RequirementFieldsProps) {
+export function RequirementFields({ heading, isShort = false }: RequirementFieldsProps) {
+  const { requirements } = useDesign();
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const fields = requirementFields.filter(({ group, advanced }) => group === heading && !(isShort && advanced));

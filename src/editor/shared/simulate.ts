@@ -132,8 +132,3 @@ export function useShownRun<Selected>(selector: (run: SimulationRun) => Selected
     return run === null ? null : selector(run);
   });
 }
-
-/** Returns the shown simulation's timed effects, including injected ones. Returns null if none is shown. */
-export function useSimulatedEffects(): readonly ScenarioEffect[] | null {
-  return useShownRun((run) => run.effects);
-}

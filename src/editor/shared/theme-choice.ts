@@ -1,29 +1,22 @@
-import { useSyncExternalStore } from "react";
-import { addListener, callAll } from "#src/core/util/listeners.ts";
+import { createStore, useStore } from "zustand";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { applyTheme, type ThemeChoice } from "../widgets/theme.ts";
 import { useMedia } from "../widgets/use-media.ts";
 
 /** The script that sets the theme before first paint also reads this key. */
 const key = "plimsoll.theme";
-const listeners = new Set<() => void>();
-let current: ThemeChoice | null = null;
 
-function read(): ThemeChoice {
+const store = createStore((): ThemeChoice => {
   const stored = readStoredText(key);
   return stored === "light" || stored === "dark" ? stored : "system";
-}
+});
 
-export function themeChoice(): ThemeChoice {
-  current ??= read();
-  return current;
-}
+export const themeChoice: () => ThemeChoice = store.getState;
 
 export function chooseTheme(choice: ThemeChoice): void {
-  current = choice;
   writeStoredText(key, choice === "system" ? null : choice);
   applyTheme(choice);
-  callAll(listeners);
+  store.setState(choice, true);
 }
 
 /** The theme commands of the home page's and the editor's command palettes. */
@@ -34,12 +27,8 @@ export const themeCommands = (["system", "light", "dark"] as const).map((choice)
   onRun: () => chooseTheme(choice),
 }));
 
-function subscribe(listener: () => void): () => void {
-  return addListener(listeners, listener);
-}
-
 export function useThemeChoice(): ThemeChoice {
-  return useSyncExternalStore(subscribe, themeChoice, () => "system");
+  return useStore(store);
 }
 
 /** Returns the theme for an image that must match the page. */

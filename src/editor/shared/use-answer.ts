@@ -5,7 +5,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { answerRevisionSlice } from "#src/editor/ui-store/open-question.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useBackgroundAnalysis } from "./use-background-analysis.ts";
@@ -46,7 +46,7 @@ export function useAnswer(question: WhatIfQuestion): AnswerRun {
 /** Shows the answer on the canvas, except during a simulation. */
 export function useMarks(answer: WhatIfAnswer | null): void {
   const session = useSessionCommands();
-  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  const isSimulating = useIsSimulating();
   useEffect(() => {
     if (answer === null || isSimulating || answer.marks.length === 0)
       return uiStore(session).set(blastRadiusSlice, null);

@@ -13,32 +13,20 @@ import {
   searchAllSuggestions,
   suggestNextNodes,
 } from "#src/editor/shared/components/node-suggestions.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { openGuidePage, useGuideIndex } from "#src/editor/ui-store/guide-port.ts";
-import { useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
-import { useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { commandGroups } from "./command-groups.ts";
 import { useMenuActions } from "./diagram-actions.ts";
 import type { SynonymTables } from "./match-actions.ts";
 import { cachedSearchPhrase, containsPhrase, isSamePhrase, toSearchPhrase } from "./search-phrase.ts";
 
-interface CommandDialogProps {
-  readonly open: boolean;
-  readonly onClose: () => void;
-}
-
 const maxSettingResults = 5;
 
 /** The command palette, which searches actions, the design's components, and component types to add. */
-export function CommandDialog({ open, onClose }: CommandDialogProps) {
-  const hasNodes = useSession((state) => state.design.nodes.size > 0);
-  useWhenIdle(useIsAnalyzed() && hasNodes, preloadSynonyms);
-  return open ? <OpenCommandDialog onClose={onClose} /> : null;
-}
-
-function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
+export function CommandDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSessionCommands();
   const actions = useMenuActions();
   const state = useSession((current) => current);
@@ -57,7 +45,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
         title,
         hint,
         named,
-        icon: iconOf(kind),
+        icon: renderKindIcon(kind),
         onRun: () => {
           session.setTool({ insert, ...choice });
           run("place-armed-after");
@@ -69,7 +57,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
       label: recordName(node),
       kind: node.kind,
       hint: catalog.get(node.kind)?.title ?? node.kind,
-      icon: iconOf(node.kind),
+      icon: renderKindIcon(node.kind),
       onRun: () => {
         session.select([node.id], []);
         run("fit-selection");
@@ -107,19 +95,14 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
         id: "add plain box",
         label: `Add “${query}”${afterSuffix(plainKind)}`,
         hint: "plain box",
-        icon: iconOf(plainKind),
+        icon: renderKindIcon(plainKind),
         onRun: () =>
           void session.addFromText(parseTextSyntax(`${caller === null ? "" : "-> "}"${query.replaceAll('"', "")}"`)),
       }),
     };
   }, [actions, state, session, guide, synonyms]);
   const find = useCallback((query: string) => commandGroups(sources, query), [sources]);
-  return <CommandPalette open onClose={onClose} find={find} placeholder="Search commands and components" />;
-}
-
-function iconOf(kind: string) {
-  const Icon = kindIcons.get(kind);
-  return Icon === undefined ? undefined : <Icon size={16} />;
+  return <CommandPalette onClose={onClose} find={find} placeholder="Search commands and components" />;
 }
 
 function commandOf(action: Action, state: SessionState) {
@@ -164,7 +147,7 @@ async function loadSynonyms(): Promise<SynonymTables> {
   return tables;
 }
 
-function preloadSynonyms(): void {
+export function preloadSynonyms(): void {
   void loadSynonyms();
 }
 

@@ -6,17 +6,8 @@ import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { useMenuActions } from "./diagram-actions.ts";
 import { listSearchableItems } from "./searchable-items.ts";
 
-interface FindDialogProps {
-  readonly open: boolean;
-  readonly onClose: () => void;
-}
-
 /** Searches the text on the canvas and zooms to the selected result. */
-export function FindDialog({ open, onClose }: FindDialogProps) {
-  return open && <OpenFindDialog onClose={onClose} />;
-}
-
-function OpenFindDialog({ onClose }: Pick<FindDialogProps, "onClose">) {
+export function FindDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useDesign();
   const session = useSessionCommands();
   const actions = useMenuActions();
@@ -40,7 +31,6 @@ function OpenFindDialog({ onClose }: Pick<FindDialogProps, "onClose">) {
   );
   return (
     <CommandPalette
-      open
       onClose={onClose}
       find={find}
       label="Find"

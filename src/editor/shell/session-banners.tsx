@@ -1,10 +1,7 @@
 import { X, Zap } from "lucide-react";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
-import { download, fileName } from "#src/editor/shared/download.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
+import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -17,10 +14,11 @@ export function SessionBanners() {
   const saveState = useSession((state) => state.saveState);
   const analysisFailure = useSession((state) => state.analysisFailure);
 
-  function downloadFile(): void {
-    const design = session.getDesign();
-    download(fileName(design.name, "plimsoll.json"), printDesignFile(withStoredProducts(design)));
-  }
+  const exportButton = (
+    <Button size="small" onClick={() => downloadDesignFile(session.getDesign())}>
+      Export design file
+    </Button>
+  );
 
   return (
     <>
@@ -31,9 +29,7 @@ export function SessionBanners() {
           title="Your latest edits aren't saved"
           actions={
             <>
-              <Button size="small" onClick={downloadFile}>
-                Export design file
-              </Button>
+              {exportButton}
               <Button size="small" onClick={() => void session.flush()}>
                 Retry now
               </Button>
@@ -57,9 +53,7 @@ export function SessionBanners() {
                   Take over editing
                 </Button>
               )}
-              <Button size="small" onClick={downloadFile}>
-                Export design file
-              </Button>
+              {exportButton}
             </>
           }
         >
@@ -78,7 +72,7 @@ export function SessionBanners() {
 /** Names the failures that an interview, goal, or exercise applies to all metrics. The player names them itself. */
 function WhatIfStatus() {
   const session = useSessionCommands();
-  const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
+  const isPlayerShown = useIsSimulating();
   const description = useSession(({ design, whatIfEffects, redaction }) =>
     redaction === null ? whatIfEffects.map((effect) => describeEffect(design, effect)).join(", ") : "",
   );

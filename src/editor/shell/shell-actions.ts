@@ -1,8 +1,8 @@
 import { useMemo } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { canvasItemCount } from "#src/core/design/queries.ts";
 import { type OwnerFit, serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import type { Action } from "#src/editor/session/actions.ts";
+import { requireContent } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { paneToggleAction } from "#src/editor/shared/pane-layout.ts";
 import { showDesignSettings, showSettings } from "#src/editor/shared/show-settings.ts";
@@ -38,7 +38,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "view",
         shortcuts: ["Ctrl+F"],
         keywords: ["search", "go to", "note", "label"],
-        disabledReason: ({ design }) => (canvasItemCount(design) === 0 ? "The design is empty." : null),
+        disabledReason: requireContent,
         run: () => showDialog("find"),
       },
       {

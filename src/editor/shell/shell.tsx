@@ -32,14 +32,12 @@ import { listen } from "#src/editor/widgets/listen.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { ResizablePane } from "#src/editor/widgets/resizable-pane.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
-import { CommandDialog } from "./command-dialog.tsx";
 import { Dock } from "./dock.tsx";
-import { FindDialog } from "./find-dialog.tsx";
 import sequenceStyles from "./sequence-stage.module.css";
 import { SessionBanners } from "./session-banners.tsx";
 import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
-import { ShortcutsHost } from "./shortcuts-host.tsx";
+import { ShellDialogs } from "./shell-dialogs.tsx";
 import textStyles from "./text-pane-frame.module.css";
 import { TextPaneFrame } from "./text-pane-frame.tsx";
 import { TopBar } from "./top-bar.tsx";
@@ -98,7 +96,6 @@ export function Shell(props: ShellProps) {
   const palette = useToggleValue(textPaneToggle) && !isBottomSheet ? null : props.palette;
   useNotices();
   useShortcuts();
-  const close = () => setDialog(null);
   useRevealRequestedPage();
   useInspectorVisibility();
   useClosePaneWithInspector();
@@ -173,9 +170,7 @@ export function Shell(props: ShellProps) {
           </div>
         </ResizablePane>
       </div>
-      <CommandDialog open={dialog === "search"} onClose={close} />
-      <FindDialog open={dialog === "find"} onClose={close} />
-      <ShortcutsHost open={dialog === "help"} onClose={close} />
+      <ShellDialogs dialog={dialog} onClose={() => setDialog(null)} />
     </div>
   );
 }

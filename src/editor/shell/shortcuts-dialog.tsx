@@ -34,7 +34,7 @@ export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
       <div className={styles["help"]}>
         <Rows
           title="Mouse"
-          rows={gestures.map(({ keys, description }) => ({ id: keys, label: description, keys: [keys] }))}
+          rows={Object.entries(gestures).map(([keys, label]) => ({ id: keys, label, keys: [keys] }))}
         />
         {groupTitles.map(([group, title]) => (
           <Rows
@@ -90,26 +90,19 @@ function Rows({ title, rows }: { readonly title: string; readonly rows: readonly
   );
 }
 
-/** A mouse gesture on the canvas, with its modifier keys. */
-interface Gesture {
-  /** Uses shortcut notation, such as "Space+drag". */
-  readonly keys: string;
-  readonly description: string;
-}
-
 /** @param doesWheelZoom True if the user set the mouse wheel to zoom instead of pan. */
-function gesturesOf(doesWheelZoom: boolean): readonly Gesture[] {
-  return [
-    { keys: "Double-click", description: "Add text, rename a component, or label a connection" },
-    { keys: "Double-click a border", description: "Fit a group to its contents" },
-    { keys: "Drag", description: "Move a component or select an area" },
-    { keys: "Drag from a border", description: "Draw a connection" },
-    { keys: "Shift+click", description: "Add to or remove from the selection" },
-    { keys: "Alt+drag", description: "Duplicate" },
-    { keys: "Space+drag", description: "Pan" },
-    { keys: "Middle button+drag", description: "Pan" },
-    { keys: "Wheel", description: doesWheelZoom ? "Zoom" : "Pan vertically" },
-    { keys: "Shift+wheel", description: "Pan horizontally" },
-    { keys: "Ctrl+wheel", description: "Zoom" },
-  ];
+function gesturesOf(doesWheelZoom: boolean): Readonly<Record<string, string>> {
+  return {
+    "Double-click": "Add text, rename a component, or label a connection",
+    "Double-click a border": "Fit a group to its contents",
+    Drag: "Move a component or select an area",
+    "Drag from a border": "Draw a connection",
+    "Shift+click": "Add to or remove from the selection",
+    "Alt+drag": "Duplicate",
+    "Space+drag": "Pan",
+    "Middle button+drag": "Pan",
+    Wheel: doesWheelZoom ? "Zoom" : "Pan vertically",
+    "Shift+wheel": "Pan horizontally",
+    "Ctrl+wheel": "Zoom",
+  };
 }

@@ -2,6 +2,7 @@ import { Code, Gauge, Redo2, Undo2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
 import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -36,7 +37,10 @@ export function TopBar({ onHome, onSearch, tools, people, controls }: TopBarProp
         <DesignName />
       </h1>
       <SaveIndicator />
-      <UndoRedoButtons />
+      <span className={styles["history"]}>
+        <HistoryButton id="undo" shortcut="Ctrl+Z" icon={<Undo2 size={16} />} />
+        <HistoryButton id="redo" shortcut="Ctrl+Shift+Z" icon={<Redo2 size={16} />} />
+      </span>
       <div className={styles["tools"]}>{tools}</div>
       <div className={styles["people"]}>{people}</div>
       <CommandPaletteButton className={styles["search"]} onClick={onSearch} />
@@ -81,28 +85,23 @@ function ActionToggle({ id, label, icon }: ActionToggleProps): ReactNode {
   );
 }
 
-function UndoRedoButtons() {
-  const undoLabel = useSession((state) => state.undoLabel);
-  const redoLabel = useSession((state) => state.redoLabel);
-  const undo = useAction("undo");
-  const redo = useAction("redo");
+function HistoryButton({
+  id,
+  ...button
+}: {
+  readonly id: "undo" | "redo";
+  readonly shortcut: string;
+  readonly icon: ReactNode;
+}) {
+  const step = useSession((state) => state[`${id}Label`]);
+  const found = useAction(id);
   return (
-    <span className={styles["history"]}>
-      <IconButton
-        label={undoLabel === null ? "Undo" : `Undo: ${undoLabel}`}
-        shortcut="Ctrl+Z"
-        icon={<Undo2 size={16} />}
-        disabled={undo === null || undo.disabledReason !== null}
-        onClick={() => undo?.action.run()}
-      />
-      <IconButton
-        label={redoLabel === null ? "Redo" : `Redo: ${redoLabel}`}
-        shortcut="Ctrl+Shift+Z"
-        icon={<Redo2 size={16} />}
-        disabled={redo === null || redo.disabledReason !== null}
-        onClick={() => redo?.action.run()}
-      />
-    </span>
+    <IconButton
+      {...button}
+      label={step === null ? capitalize(id) : `${capitalize(id)}: ${step}`}
+      disabled={found?.disabledReason !== null}
+      onClick={() => found?.action.run()}
+    />
   );
 }
 

@@ -1,7 +1,6 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useRef } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsSimulating, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import {
   useIsAnalyzed,
   useRegisteredActions,
@@ -12,16 +11,13 @@ import { FailedOverlay } from "#src/editor/widgets/lazy-component.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { injectionActions, simulationActions } from "./simulation-actions.ts";
 
-const player = preloadableComponent<{ readonly onClose: () => void }>(
-  async () => (await import("./player/player.tsx")).Player,
-  FailedOverlay,
-);
+const player = preloadableComponent(async () => (await import("./player/player.tsx")).Player, FailedOverlay);
 
 /** Shows the player during a simulation, and otherwise its children. Also provides the simulation commands. */
 export function SimulationStage({ children }: { readonly children?: ReactNode }) {
   const session = useSessionCommands();
   const playback = usePlaybackCommands();
-  const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
+  const isPlayerShown = useIsSimulating();
   const canSimulate = useSession(({ design }) => hasTraffic(design));
   useWhenIdle(useIsAnalyzed() && canSimulate, player.preload);
   useRegisteredActions(useMemo(() => simulationActions(session), [session]));

@@ -3,7 +3,8 @@ import { EditorView, type ViewUpdate } from "@codemirror/view";
 import { type ReactElement, useCallback, useState } from "react";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { textPaneToggle } from "#src/editor/ui-store/text-pane-state.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useIsRedacted, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { mountEditor } from "./mount-editor.ts";
 import { applyQuickFix, currentProblem } from "./problems.ts";
@@ -14,7 +15,7 @@ import { hidesGuesses, setTextView, textViewField } from "./text-view-field.ts";
 export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElement {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const isRedacted = useSession(({ redaction }) => redaction !== null);
+  const isRedacted = useIsRedacted();
   const [update, setUpdate] = useState<ViewUpdate | null>(null);
   const mount = useCallback(
     (host: HTMLDivElement) =>
@@ -52,7 +53,7 @@ function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactEleme
         {problem && `Line ${state.doc.lineAt(problem.at.from).number}: ${problem.text} `}
       </span>
       {problem?.quickFix && !state.readOnly && (
-        <button type="button" onMouseDown={(event) => event.preventDefault()} onClick={() => applyQuickFix(view)}>
+        <button type="button" onMouseDown={keepFocus} onClick={() => applyQuickFix(view)}>
           {problem.quickFix.label.replace(/^(.+)\?$/, "Use $1")}
         </button>
       )}

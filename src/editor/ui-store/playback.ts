@@ -8,7 +8,7 @@ import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { isInProgress, matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import type { SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
-import { defineNullableSlice, defineSlice, uiStore } from "./ui-store.ts";
+import { defineNullableSlice, defineSlice, uiStore, useUi } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 
 /** The playback state of the simulation run that's shown on the canvas. */
@@ -181,4 +181,9 @@ export function playbackCommands(session: Session): Playback {
 export function usePlaybackCommands(): Playback {
   const session = useSessionCommands();
   return useMemo(() => playbackCommands(session), [session]);
+}
+
+/** Whether the player shows a simulation. */
+export function useIsSimulating(): boolean {
+  return useUi(playbackSlice, ({ run }) => run !== null);
 }

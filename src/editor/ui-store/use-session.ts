@@ -61,6 +61,11 @@ export function useIsReadOnly(): boolean {
   return useSession((state) => state.saveState.state === "read-only");
 }
 
+/** Whether an exercise hides the metrics. */
+export function useIsRedacted(): boolean {
+  return useSession((state) => state.redaction !== null);
+}
+
 export function useActions(): readonly RegisteredAction[] {
   return useStore(useEditor().actions.store, (state) => state.actions);
 }

@@ -24,7 +24,6 @@ export interface PaletteGroup {
 }
 
 interface CommandPaletteProps {
-  readonly open: boolean;
   readonly onClose: () => void;
   /** Returns the matching commands, best first, or all commands for an empty query. */
   readonly find: (text: string) => readonly PaletteGroup[];
@@ -33,16 +32,12 @@ interface CommandPaletteProps {
 }
 
 /** A searchable command list. Enter runs the highlighted command, or shows why it's disabled. */
-export function CommandPalette({ open, ...rest }: CommandPaletteProps) {
-  return open ? <OpenPalette {...rest} /> : null;
-}
-
-function OpenPalette({
+export function CommandPalette({
   onClose,
   find,
   placeholder = "Search or run a command",
   label = "Commands",
-}: Omit<CommandPaletteProps, "open">) {
+}: CommandPaletteProps) {
   const [element, setElement] = useState<HTMLDialogElement | null>(null);
   useLayoutEffect(() => {
     if (element === null) return;

@@ -21,3 +21,8 @@ export function isFormField(target: EventTarget | null): boolean {
 export function isDialogOpen(): boolean {
   return document.querySelector("dialog[open]") !== null;
 }
+
+/** Keeps focus where it is, as the handler of an event whose default action moves it. */
+export function keepFocus(event: Pick<Event, "preventDefault">): void {
+  event.preventDefault();
+}

@@ -1,20 +1,12 @@
 import { Check, ChevronRight } from "lucide-react";
 import { Portal, DropdownMenu as Primitive } from "radix-ui";
-import {
-  isValidElement,
-  type KeyboardEvent,
-  type ReactElement,
-  type ReactNode,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from "react";
+import { isValidElement, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
 import { classNames } from "./class-names.ts";
-import { consumeEvent, hasShortcutModifier } from "./dom-events.ts";
+import { consumeEvent, hasShortcutModifier, keepFocus } from "./dom-events.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import { formatShortcut } from "./kbd.tsx";
 import styles from "./menu.module.css";
-import { usePortalContainer } from "./portal-container.tsx";
+import { PortalContainer } from "./portal-container.tsx";
 import { isComposing } from "./shortcuts.ts";
 
 interface MenuAction {
@@ -149,7 +141,7 @@ interface MenuProps {
 }
 
 export function Menu({ trigger, items, align = "start" }: MenuProps) {
-  const container = usePortalContainer();
+  const container = useContext(PortalContainer);
   return (
     <Primitive.Root modal={false}>
       <Primitive.Trigger asChild>{trigger}</Primitive.Trigger>
@@ -163,49 +155,27 @@ export function Menu({ trigger, items, align = "start" }: MenuProps) {
 }
 
 interface MenuAtPointProps {
-  /** The position in client pixels, or null if the menu is closed. */
-  readonly point: { readonly x: number; readonly y: number } | null;
-  readonly label: string;
-  /** Pass a function to make the menu searchable. It returns the matches for the typed query, best first. */
-  readonly items: readonly MenuEntry[] | ((query: string) => readonly MenuEntry[]);
-  readonly onClose: () => void;
-}
-
-/** A menu that opens at given coordinates, for callers such as the canvas that do their own hit testing. */
-export function MenuAtPoint({ point, ...rest }: MenuAtPointProps) {
-  return point === null ? null : <OpenMenuAtPoint key={`${point.x},${point.y}`} point={point} {...rest} />;
-}
-
-interface OpenMenuAtPointProps extends MenuAtPointProps {
+  /** The position in client pixels. */
   readonly point: { readonly x: number; readonly y: number };
+  readonly label: string;
+  readonly items: readonly MenuEntry[];
+  readonly onClose: () => void;
 }
 
 /** The widest menu with its margins, in pixels. */
 const maxMenuSpan = 330;
 
-function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps) {
-  const container = usePortalContainer();
-  const [query, setQuery] = useState("");
-  const content = useRef<HTMLDivElement>(null);
-  const isSearchable = typeof items === "function";
-  const entries = isSearchable ? items(query) : items;
+/** A menu that opens at given coordinates, for callers such as the canvas that do their own hit testing. */
+export function MenuAtPoint({ point, label, items, onClose }: MenuAtPointProps) {
+  const container = useContext(PortalContainer);
   const hasSpaceBeside = Math.max(point.x, window.innerWidth - point.x) >= maxMenuSpan;
-  // Focus the best match, so that Enter selects it.
-  useLayoutEffect(() => {
-    if (query !== "") (content.current?.querySelector<HTMLElement>("[role=menuitem]") ?? content.current)?.focus();
-  }, [query]);
-
-  function handleKeyDown(event: KeyboardEvent): void {
-    if (isComposing(event) || hasShortcutModifier(event)) return;
-    if (isSearchable) search(event);
-    else selectByLetter(event);
-  }
 
   function selectByLetter(event: KeyboardEvent): void {
+    if (isComposing(event) || hasShortcutModifier(event)) return;
     const letter = event.key.toUpperCase();
     // If no entry has focus, Enter selects the first entry that has a letter shortcut.
-    const isEnterWithoutFocus = event.key === "Enter" && event.target === content.current;
-    const entry = entries.find(
+    const isEnterWithoutFocus = event.key === "Enter" && event.target === event.currentTarget;
+    const entry = items.find(
       (other) => "letter" in other && other.letter !== undefined && (isEnterWithoutFocus || other.letter === letter),
     );
     if (entry === undefined || !("onSelect" in entry)) return;
@@ -214,15 +184,8 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
     entry.onSelect();
   }
 
-  function search(event: KeyboardEvent): void {
-    const isLetter = event.key.length === 1 && (event.key !== " " || query !== "");
-    if (!isLetter && (event.key !== "Backspace" || query === "")) return;
-    consumeEvent(event);
-    setQuery(isLetter ? query + event.key : query.slice(0, -1));
-  }
-
   return (
-    <Primitive.Root modal={false} open onOpenChange={(open) => open || onClose()}>
+    <Primitive.Root key={`${point.x},${point.y}`} modal={false} open onOpenChange={(open) => open || onClose()}>
       <Portal.Root container={container}>
         <Primitive.Trigger asChild>
           <span className={styles["point"]} style={{ left: point.x, top: point.y }} aria-hidden="true" />
@@ -230,7 +193,6 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
       </Portal.Root>
       <Primitive.Portal container={container}>
         <Primitive.Content
-          ref={content}
           className={styles["menu"]}
           // Beside the point, a tall menu can slide up and use the window's whole height.
           side={hasSpaceBeside ? "right" : "bottom"}
@@ -239,13 +201,10 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
           collisionPadding={8}
           aria-label={label}
           aria-labelledby={undefined}
-          onCloseAutoFocus={(event) => event.preventDefault()}
-          onKeyDownCapture={handleKeyDown}
+          onCloseAutoFocus={keepFocus}
+          onKeyDownCapture={selectByLetter}
         >
-          {isSearchable ? (
-            <Primitive.Label className={styles["words"]}>{query === "" ? "Type to search" : query}</Primitive.Label>
-          ) : null}
-          <MenuEntries entries={entries} />
+          <MenuEntries entries={items} />
         </Primitive.Content>
       </Primitive.Portal>
     </Primitive.Root>

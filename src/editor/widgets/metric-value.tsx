@@ -6,7 +6,7 @@ import { VisuallyHidden } from "./visually-hidden.tsx";
 interface MetricValueProps {
   readonly children: ReactNode;
   /** If set, the value is a button that opens its explanation. */
-  readonly onExplain?: ((anchor: HTMLElement) => void) | undefined;
+  readonly onExplain?: (() => void) | undefined;
   /** The metric's name for screen readers, such as "utilization of Link store". */
   readonly explainLabel?: string;
   readonly strong?: boolean;
@@ -27,7 +27,7 @@ export function MetricValue({ children, onExplain, explainLabel, strong = false 
       className={classNames(styles["figure"], styles["explained"], strong && styles["strong"])}
       onClick={(event) => {
         event.stopPropagation();
-        onExplain(event.currentTarget);
+        onExplain();
       }}
     >
       {children}

@@ -1,9 +1,10 @@
 import { Popover as Primitive } from "radix-ui";
 import type { ReactNode } from "react";
+import { useContext } from "react";
 import { definedFields } from "#src/core/util/collections.ts";
 import { classNames } from "./class-names.ts";
 import styles from "./popover.module.css";
-import { usePortalContainer } from "./portal-container.tsx";
+import { PortalContainer } from "./portal-container.tsx";
 
 interface PopoverProps {
   /**
@@ -33,7 +34,7 @@ export function Popover({
   className,
   children,
 }: PopoverProps) {
-  const container = usePortalContainer();
+  const container = useContext(PortalContainer);
   return (
     <Primitive.Root modal={false} {...definedFields({ open, onOpenChange })}>
       {trigger === undefined ? null : <Primitive.Trigger asChild>{trigger}</Primitive.Trigger>}

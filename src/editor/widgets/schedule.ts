@@ -9,3 +9,12 @@ export function onNextFrame(run: () => void): () => void {
   const frame = requestAnimationFrame(run);
   return () => cancelAnimationFrame(frame);
 }
+
+/** Passes the result of a promise to `run`. Returns a function that cancels the call. */
+export function onResolved<Value>(promise: Promise<Value>, run: (value: Value) => void): () => void {
+  let isCanceled = false;
+  void promise.then((value) => isCanceled || run(value));
+  return () => {
+    isCanceled = true;
+  };
+}

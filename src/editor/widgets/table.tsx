@@ -1,6 +1,5 @@
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
-import { findById } from "#src/core/util/collections.ts";
 import { classNames } from "./class-names.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import styles from "./table.module.css";
@@ -8,8 +7,8 @@ import { nextSort, type Sort, type SortValue, sortRows } from "./table-sort.ts";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 
 export interface Column<Row> {
-  readonly id: string;
-  readonly header: ReactNode;
+  /** Also identifies the sorted column. */
+  readonly header: string;
   readonly cell: (row: Row) => ReactNode;
   /** If set, the column is sortable. */
   readonly sortValue?: (row: Row) => SortValue;
@@ -38,7 +37,7 @@ function HeaderCell<Row>({
   readonly sort: Sort | null;
   readonly onSort: () => void;
 }) {
-  const direction = sort?.columnId === column.id ? sort.direction : undefined;
+  const direction = sort?.columnId === column.header ? sort.direction : undefined;
   return (
     <th
       scope="col"
@@ -62,7 +61,7 @@ function HeaderCell<Row>({
 export function Table<Row>({ caption, columns, rows, rowKey, maxRows, selectedKey = null, onSelect }: TableProps<Row>) {
   const [sort, setSort] = useState<Sort | null>(null);
   const sorted = useMemo(() => {
-    const sortValue = findById(columns, sort?.columnId)?.sortValue;
+    const sortValue = columns.find(({ header }) => header === sort?.columnId)?.sortValue;
     const all = sort === null || sortValue === undefined ? rows : sortRows(rows, sortValue, sort.direction);
     return all.slice(0, maxRows);
   }, [rows, columns, sort, maxRows]);
@@ -104,12 +103,12 @@ export function Table<Row>({ caption, columns, rows, rowKey, maxRows, selectedKe
           <tr>
             {columns.map((column) => (
               <HeaderCell
-                key={column.id}
+                key={column.header}
                 column={column}
                 sort={sort}
                 onSort={() => {
                   const sample = rows.map((row) => column.sortValue?.(row) ?? null).find((value) => value !== null);
-                  setSort(nextSort(sort, column.id, sample ?? null));
+                  setSort(nextSort(sort, column.header, sample ?? null));
                 }}
               />
             ))}
@@ -130,7 +129,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, maxRows, selectedKe
             return (
               <tr key={key} {...selectionProps}>
                 {columns.map((column) => (
-                  <td key={column.id} className={column.align === "end" ? styles["end"] : undefined}>
+                  <td key={column.header} className={column.align === "end" ? styles["end"] : undefined}>
                     {isolateRtl(column.cell(row))}
                   </td>
                 ))}

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from "react";
-import { callAll } from "#src/core/util/listeners.ts";
+import { useMedia } from "./use-media.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
 
@@ -15,41 +15,14 @@ export function readTokens<Name extends string>(element: Element, names: readonl
   return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(name).trim()])) as Record<Name, string>;
 }
 
-let version = 0;
-const listeners = new Set<() => void>();
-
-function emitChange(): void {
-  version += 1;
-  callAll(listeners);
+function watchTheme(listener: () => void): () => void {
+  const observer = new MutationObserver(listener);
+  observer.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  return () => observer.disconnect();
 }
 
-let stopWatching: (() => void) | null = null;
-
-function watch(): () => void {
-  const system = matchMedia("(prefers-color-scheme: dark)");
-  const observer = new MutationObserver(emitChange);
-  observer.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] });
-  system.addEventListener("change", emitChange);
-  return () => {
-    observer.disconnect();
-    system.removeEventListener("change", emitChange);
-  };
-}
-
-function subscribe(listener: () => void): () => void {
-  if (listeners.size === 0) stopWatching = watch();
-  listeners.add(listener);
-  return () => {
-    listeners.delete(listener);
-    if (listeners.size === 0) stopWatching?.();
-  };
-}
-
-/** Returns a counter that increments when the theme changes, so that callers can read the tokens again. */
-export function useThemeVersion(): number {
-  return useSyncExternalStore(
-    subscribe,
-    () => version,
-    () => 0,
-  );
+/** Returns a key that changes when the theme changes, so that callers can read the tokens again. */
+export function useThemeVersion(): string {
+  const choice = useSyncExternalStore(watchTheme, () => document.documentElement.dataset["theme"]);
+  return `${choice} ${useMedia("(prefers-color-scheme: dark)")}`;
 }

@@ -1,8 +1,9 @@
 import type { ComponentPropsWithRef, KeyboardEvent, ReactElement } from "react";
+import { keepFocus } from "./dom-events.ts";
 
 /** A row of buttons of any type that is one Tab stop. A click leaves the keyboard focus where it is. */
 export function Toolbar(props: ComponentPropsWithRef<"div">): ReactElement {
-  return <div role="toolbar" onKeyDown={moveFocus} onMouseDown={(event) => event.preventDefault()} {...props} />;
+  return <div role="toolbar" onKeyDown={moveFocus} onMouseDown={keepFocus} {...props} />;
 }
 
 function moveFocus(event: KeyboardEvent): void {

@@ -1,7 +1,7 @@
 import { Tooltip as Primitive, Slot } from "radix-ui";
-import { type PointerEvent, type ReactNode, useId, useRef, useState } from "react";
+import { type PointerEvent, type ReactNode, useContext, useId, useRef, useState } from "react";
 import { Kbd } from "./kbd.tsx";
-import { usePortalContainer } from "./portal-container.tsx";
+import { PortalContainer } from "./portal-container.tsx";
 import styles from "./tooltip.module.css";
 
 interface TooltipProps {
@@ -63,7 +63,7 @@ interface TipProps extends Omit<TooltipProps, "children"> {
 }
 
 function Tip({ content, shortcut, side = "bottom", id, box: { left, top, width, height }, onClose }: TipProps) {
-  const container = usePortalContainer();
+  const container = useContext(PortalContainer);
   return (
     <Primitive.Provider disableHoverableContent>
       <Primitive.Root open onOpenChange={(isOpen) => isOpen || onClose()}>

@@ -19,7 +19,7 @@ import { TrafficNotices } from "./traffic-notices.tsx";
 import { UncertainInputsSection } from "./uncertain-inputs-section.tsx";
 import { type Assumptions, useAssumptions } from "./use-assumptions.ts";
 
-const CapacityEstimate = lazyComponent<object>(async () => (await import("./capacity-estimate.tsx")).CapacityEstimate);
+const CapacityEstimate = lazyComponent(async () => (await import("./capacity-estimate.tsx")).CapacityEstimate);
 
 /** Lists the values that the results depend on but the user didn't set. */
 export function AssumptionsPage(): ReactElement {

@@ -3,12 +3,11 @@ import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { addJourneysFromRequirements } from "#src/core/design/commands/journey-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
@@ -36,7 +35,7 @@ export function CapacityEstimate() {
   const growth = report?.data.growth;
   const sections = groups.map((group, index) => (
     <PaneDetails key={group.title} summary={group.title} startsOpen={index < mainGroupCount}>
-      <Group design={design} group={group} />
+      <Group group={group} />
     </PaneDetails>
   ));
   return (
@@ -60,10 +59,10 @@ export function CapacityEstimate() {
   );
 }
 
-function Group({ design, group }: { readonly design: Design; readonly group: EstimateGroup }) {
+function Group({ group }: { readonly group: EstimateGroup }) {
   return (
     <>
-      <RequirementFields design={design} heading={group.title} />
+      <RequirementFields heading={group.title} />
       {group.rows.length === 0 ? null : (
         <ul className={styles["rows"]}>
           {group.rows.map((row) => (
@@ -74,7 +73,7 @@ function Group({ design, group }: { readonly design: Design; readonly group: Est
         </ul>
       )}
       {group.missing === null ? null : <PaneNote>{group.missing}</PaneNote>}
-      {group.rows.some(({ id }) => id === "peak-rate") ? <RequiredJourneys design={design} /> : null}
+      {group.rows.some(({ id }) => id === "peak-rate") ? <RequiredJourneys /> : null}
     </>
   );
 }
@@ -85,11 +84,7 @@ function headlineOf(groups: readonly EstimateGroup[]): string {
   const peak = findById(rows, "peak-rate");
   const storage = findById(rows, "bytes-kept");
   if (peak === undefined && storage === undefined) return "Enter your requirements";
-  const phrases = [
-    ...(peak === undefined ? [] : [`${peak.text} at peak`]),
-    ...(storage === undefined ? [] : [`${storage.text} stored`]),
-  ];
-  return phrases.join(", ");
+  return joinNonEmpty([peak && `${peak.text} at peak`, storage && `${storage.text} stored`], ", ");
 }
 
 function Row({ row }: { readonly row: EstimateRow }) {
@@ -128,7 +123,8 @@ function DesignComparison({ row: { drawn } }: { readonly row: EstimateRow }) {
 }
 
 /** Lists each journey's rate and whether it's linked to the requirements. */
-function RequiredJourneys({ design }: { readonly design: Design }) {
+function RequiredJourneys() {
+  const design = useDesign();
   const session = useSessionCommands();
   const source = findLikelySource(design, catalog);
   if (design.journeys.size === 0) {
@@ -155,7 +151,7 @@ function RequiredJourneys({ design }: { readonly design: Design }) {
           <span className={styles["value"]}>
             {journey.users === undefined ? formatRate(journeyRatePerSecond(design, journey)) : `${journey.users} users`}
           </span>
-          <RateLink design={design} journey={journey} />
+          <RateLink journey={journey} />
         </li>
       ))}
     </ul>

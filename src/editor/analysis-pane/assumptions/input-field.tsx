@@ -8,7 +8,7 @@ import { inputFieldOf } from "#src/core/uncertainty/input-field.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
+import { toDisplayUnit, toFileUnit, unitLabels } from "#src/editor/shared/amount-units.ts";
 import { calibrationPortSlice, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { RangeEditor } from "#src/editor/shared/range-editor.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
@@ -76,7 +76,7 @@ export function InputField({ input }: InputProps): ReactElement {
         placeholder={formatNumber(assumed, { digits: unit === "ratio" ? 6 : 4 })}
         stepFrom={assumed}
         integer={field?.input === "integer"}
-        {...definedFields({ min, max, unit: unit === "per second" ? "req/s" : fieldUnit(unit).unit })}
+        {...definedFields({ min, max, unit: unit === "per second" ? "req/s" : unitLabels[unit] })}
         onCommit={(amount) => save(toFileUnit(amount, unit))}
         onClear={() => save(undefined)}
       />

@@ -1,4 +1,3 @@
-import type { Design } from "#src/core/design/document.ts";
 import {
   describeMissingCosts,
   formatCostExclusions,
@@ -8,8 +7,8 @@ import {
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
 import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
+import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
@@ -66,7 +65,7 @@ export function CostTab() {
   );
 }
 
-function Total({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+function Total({ design, report }: ReportViewProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const { warnings = [], ...cost } = report.cost;

@@ -6,11 +6,11 @@ import { setPrices } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxDiscount, type PricedResource, priceListNames } from "#src/core/design/prices.ts";
 import { describeCostBasis, vendorPricesTitle } from "#src/core/metrics/cost-text.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
@@ -26,7 +26,7 @@ const listOptions = [
 ];
 
 /** Selects the price list and overrides any price that the design uses. */
-export function PriceForm({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+export function PriceForm({ design, report }: ReportViewProps) {
   const { run } = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const { lines } = report.cost;

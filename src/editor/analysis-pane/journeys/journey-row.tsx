@@ -16,10 +16,11 @@ import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { isSequenceOpenSlice, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { playbackSlice, useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
@@ -39,7 +40,7 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
   const row = useRef<HTMLLIElement>(null);
   const { id, name = id } = journey;
   // The steps describe the analysis, which a simulation's failures would contradict.
-  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  const isSimulating = useIsSimulating();
   const hasSteps = useUi(isSequenceOpenSlice, (isOpen) => !isOpen);
   const rate = useSession(
     ({ design, headline }) =>
@@ -128,10 +129,7 @@ function P99Cell({ text, problem }: P99) {
   );
 }
 
-const operations = [
-  { value: "read", label: "Read" },
-  { value: "write", label: "Write" },
-] as const;
+const operations = labeledOptions({ read: "Read", write: "Write" });
 
 function NewJourneyFields({ journey }: { readonly journey: Journey }) {
   const session = useSessionCommands();

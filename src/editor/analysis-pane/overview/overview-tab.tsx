@@ -13,7 +13,7 @@ import { TopRisks } from "../risks/top-risks.tsx";
 import { Answer } from "./answer.tsx";
 import { MetricTiles } from "./metric-tiles.tsx";
 
-const TrafficNotices = lazyComponent<{ level: "warning" }>(
+const TrafficNotices = lazyComponent(
   async () => (await import("../assumptions/traffic-notices.tsx")).TrafficNotices,
   () => null,
 );

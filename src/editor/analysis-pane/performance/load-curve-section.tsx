@@ -14,6 +14,7 @@ import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/forma
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
@@ -23,10 +24,7 @@ import { PaneNote } from "../pane-text.tsx";
 import { type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
 
-const views = [
-  { value: "latency", label: "Latency" },
-  { value: "throughput", label: "Throughput" },
-] as const;
+const views = labeledOptions({ latency: "Latency", throughput: "Throughput" });
 
 type View = (typeof views)[number]["value"];
 

@@ -1,11 +1,11 @@
 import { useState } from "react";
-import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { descending, findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { factTable } from "#src/io/report/tables/data-table.ts";
 import { peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
@@ -13,7 +13,7 @@ import { PaneSection } from "../pane-section.tsx";
 import styles from "./performance.module.css";
 
 /** Charts how a daily peak or a burst builds a backlog, starting with the component that has the longest delay. */
-export function PeakBacklogSection({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+export function PeakBacklogSection({ design, report }: ReportViewProps) {
   const [selectedId, setSelectedId] = useState<string | null>(null);
   const rows = report.nodes
     .flatMap(({ id, peakBacklog }) => (peakBacklog === undefined ? [] : [{ id, ...peakBacklog }]))
@@ -33,7 +33,7 @@ export function PeakBacklogSection({ design, report }: { readonly design: Design
             label="Component with a backlog"
             hideLabel
             value={row.id}
-            options={rows.map(({ id }) => ({ value: id, label: nodeName(design, id) }))}
+            options={optionsById(rows, ({ id }) => nodeName(design, id))}
             onChange={setSelectedId}
           />
         </div>

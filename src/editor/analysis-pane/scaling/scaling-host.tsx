@@ -1,7 +1,6 @@
 import { Eye, X } from "lucide-react";
 import { useEffect } from "react";
 import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
-import type { Session } from "#src/editor/session/session.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { previewLoad, type ScalingPreview, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -16,7 +15,7 @@ import styles from "./scaling-host.module.css";
 import { syncScalingPlan } from "./sync-scaling-plan.ts";
 import { type OpenFollower, syncScalingPreview } from "./sync-scaling-preview.ts";
 
-export interface ScalingHostProps {
+interface ScalingHostProps {
   readonly openFollower: OpenFollower;
 }
 
@@ -26,7 +25,7 @@ export function ScalingHost({ openFollower }: ScalingHostProps) {
   const preview = useUi(scalingPreviewSlice);
   useEffect(() => syncScalingPlan(session), [session]);
   useEffect(() => syncScalingPreview({ session, actions }, openFollower), [session, actions, openFollower]);
-  return preview === null ? null : <PreviewBar session={session} preview={preview} />;
+  return preview === null ? null : <PreviewBar preview={preview} />;
 }
 
 /** Call this if the focused control disappears with the preview. */
@@ -34,7 +33,8 @@ function focusSlider(): void {
   document.querySelector<HTMLElement>('[role="slider"][aria-label="Load"]')?.focus();
 }
 
-function PreviewBar({ session, preview }: { readonly session: Session; readonly preview: ScalingPreview }) {
+function PreviewBar({ preview }: { readonly preview: ScalingPreview }) {
+  const { session } = useEditor();
   const isReadOnly = useIsReadOnly();
   const { monthlyCost } = preview.sized;
   const follower = preview.editor.session;

@@ -13,6 +13,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { capacityBlocks } from "#src/io/report/tables/capacity-tables.ts";
@@ -20,10 +21,7 @@ import { PaneNote } from "../pane-text.tsx";
 import { PlanStatus } from "./plan-status.tsx";
 import styles from "./scaling.module.css";
 
-const modes = [
-  { value: "steps", label: "Any change" },
-  { value: "instances", label: "Instances only" },
-] as const;
+const modes = labeledOptions({ steps: "Any change", instances: "Instances only" });
 
 /** Plans for a higher load, either with changes of architecture, which `children` lists, or with instance counts alone. */
 export function ScalingPanel({ children }: { readonly children: ReactNode }) {

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { planSettingsSlice, type ScalingPlanView, scalingPlanSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -104,7 +105,7 @@ export function syncScalingPlan(session: Session): () => void {
     ui.subscribe(planSettingsSlice, () => restart(restartDelayMs)),
   ];
   return () => {
-    for (const unsubscribe of subscriptions) unsubscribe();
+    callAll(subscriptions);
     stop();
     ui.set(scalingPlanSlice, null);
   };

@@ -3,6 +3,7 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatStepTitle } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { presentationSlice, previewSlice, undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -133,7 +134,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
     }),
   ];
   return () => {
-    for (const unsubscribe of subscriptions) unsubscribe();
+    callAll(subscriptions);
     session.stopBackgroundAnalysis("sizedStep");
     previewLoad(session, null);
     hide();

@@ -14,6 +14,7 @@ import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -22,11 +23,7 @@ import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { DesignZones } from "../risks/design-zones.tsx";
 import styles from "./outage-picker.module.css";
 
-const scopes = [
-  { value: "least", label: "Single failures" },
-  { value: "part", label: "All instances" },
-  { value: "connection", label: "Connections" },
-] as const;
+const scopes = labeledOptions({ least: "Single failures", part: "All instances", connection: "Connections" });
 
 type Scope = (typeof scopes)[number]["value"];
 

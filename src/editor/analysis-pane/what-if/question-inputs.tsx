@@ -21,6 +21,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { CommandPalette, type PaletteGroup } from "#src/editor/widgets/command-palette.tsx";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import styles from "./what-if.module.css";
@@ -266,7 +267,7 @@ function SwapInputs({ design, value: swap, onChange }: InputProps<Swap>): ReactN
         label="Component"
         hideLabel
         value={swap.target}
-        options={targets.map((id) => ({ value: id, label: nodeName(design, id) }))}
+        options={optionsOf(targets, (id) => nodeName(design, id))}
         onChange={(target) => onChange(withSwapDefaults(design, { ...swap, target, to: "" }))}
       />
       {swap.to === "" ? null : (
@@ -275,13 +276,14 @@ function SwapInputs({ design, value: swap, onChange }: InputProps<Swap>): ReactN
           <PickerButton label="Compare with" text={swap.to} aria-haspopup="dialog" onClick={() => setSearching(true)} />
         </div>
       )}
-      <CommandPalette
-        open={isSearching}
-        label="Compare with"
-        placeholder="Search products and machines"
-        onClose={() => setSearching(false)}
-        find={find}
-      />
+      {isSearching && (
+        <CommandPalette
+          label="Compare with"
+          placeholder="Search products and machines"
+          onClose={() => setSearching(false)}
+          find={find}
+        />
+      )}
     </>
   );
 }

@@ -33,9 +33,7 @@ import { OutagePicker } from "./outage-picker.tsx";
 import { QuestionInputs, withSwapDefaults } from "./question-inputs.tsx";
 import styles from "./what-if.module.css";
 
-const LazyGrowthView = lazyComponent<{ readonly multiple: number }>(
-  async () => (await import("./growth-view.tsx")).GrowthView,
-);
+const LazyGrowthView = lazyComponent(async () => (await import("./growth-view.tsx")).GrowthView);
 
 /** The sheet that shows one question and its answer in place of the tab's content. */
 export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNode {

@@ -13,7 +13,7 @@ import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { withShapeGrowth } from "#src/editor/session/shape-growth.ts";
 import { selectedItems } from "#src/editor/session/style-actions.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
@@ -58,11 +58,12 @@ export function ArrangeMenu() {
     [tools],
   );
   useRegisteredActions(actions);
+  if (point === null) return null;
   return (
     <MenuAtPoint
       point={point}
       label="Group as"
-      items={point === null ? [] : orderedOptions.map((option) => entryOf(tools, option))}
+      items={orderedOptions.map((option) => entryOf(tools, option))}
       onClose={() => setPoint(null)}
     />
   );
@@ -70,12 +71,11 @@ export function ArrangeMenu() {
 
 function entryOf(tools: CanvasTools, option: GroupOption): MenuEntry {
   const { title, letter, kind } = option;
-  const Icon = kindIcons.get(kind);
   return {
     id: title,
     label: title,
     letter,
-    icon: Icon === undefined ? undefined : <Icon size={16} />,
+    icon: renderKindIcon(kind),
     onSelect: () => wrapSelection(tools, option),
   };
 }

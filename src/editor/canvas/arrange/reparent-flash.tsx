@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { idsOf } from "#src/core/util/collections.ts";
 import { startTimer } from "#src/editor/widgets/schedule.ts";
-import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { useBox, useCanvasTools } from "../canvas-context.ts";
 import { CanvasPortal } from "../portals.tsx";
 import styles from "./reparent-flash.module.css";
 
@@ -36,7 +36,7 @@ export function ReparentFlash() {
 }
 
 function Outline({ id }: { readonly id: string }) {
-  const box = useCanvas((state) => state.boxes.get(id));
+  const box = useBox(id);
   if (box === undefined) return null;
   return (
     <div

@@ -10,7 +10,7 @@ import { connectionName } from "#src/core/design/names.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { gridStep } from "../alignment.ts";
-import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { useBox, useCanvasTools } from "../canvas-context.ts";
 import styles from "./edge.module.css";
 import { dragLine, handleFraction } from "./line-gestures.ts";
 import { type MiddleSegment, middleSegments } from "./middle-segments.ts";
@@ -24,7 +24,7 @@ interface SegmentHandlesProps {
 /** Shows a handle on each middle segment of the selected edge. Dragging a handle moves and pins the segment. */
 export function SegmentHandles({ line: edge, route: { points }, labelBoxes }: SegmentHandlesProps) {
   const tools = useCanvasTools();
-  const source = useCanvas((state) => state.boxes.get(edge.source));
+  const source = useBox(edge.source);
   if (source === undefined) return null;
   const pinned = lanesOf(edge.route ?? [], source);
   const segments = middleSegments(points, pinned);

@@ -4,7 +4,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -106,11 +106,10 @@ function revealGhosts(tools: CanvasTools, items: readonly GhostItem[]): void {
 }
 
 function GhostNode({ node, box }: { readonly node: DesignNode; readonly box: Box }) {
-  const Icon = kindIcons.get(node.kind);
   const instances = node.settings?.["instances"];
   return (
     <div className={styles["card"]} style={boxStyle(box)} data-ghost={node.id}>
-      {Icon === undefined ? null : <Icon size={20} />}
+      {renderKindIcon(node.kind, 20)}
       <span className={styles["name"]}>
         {node.name ?? catalog.get(node.kind)?.title}
         {typeof instances === "number" && instances > 1 ? (

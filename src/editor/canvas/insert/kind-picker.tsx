@@ -6,7 +6,7 @@ import { createNode, hasDefaultName } from "#src/editor/shared/components/node-c
 import { NodeSuggestionList } from "#src/editor/shared/components/node-suggestion-list.tsx";
 import { suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
 import { applyPreset } from "#src/editor/shared/components/product-commands.ts";
-import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { useBox, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";
 import { changeKindAndName } from "../text/apply-kind-from-name.ts";
@@ -19,7 +19,7 @@ import { AnchoredPopover } from "./anchored-popover.tsx";
 export function KindPicker() {
   const { canvas, session } = useCanvasTools();
   const id = useCanvas((state) => state.kindPickerNodeId);
-  const box = useCanvas((state) => state.boxes.get(state.kindPickerNodeId ?? ""));
+  const box = useBox(id ?? "");
   if (id === null || box === undefined) return null;
   const design = session.getDiagram();
   const name = nameOf(design, id);

@@ -3,7 +3,7 @@ import { createPortal } from "react-dom";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { componentTitle, initialNodeSize, pendingComponent } from "#src/editor/shared/components/node-creation.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { type ComponentDropTarget, componentDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -64,7 +64,6 @@ interface GhostProps extends Pick<ComponentProps<"div">, "ref" | "hidden" | "sty
 /** The outline of a new component, centered on the client position in its `translate` style. */
 function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
   const { width, height } = initialNodeSize(nodeSpec);
-  const Icon = "variant" in nodeSpec ? undefined : kindIcons.get(nodeSpec.kind);
   return createPortal(
     <div
       {...props}
@@ -73,7 +72,7 @@ function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
       aria-hidden="true"
       data-placement-preview
     >
-      {Icon === undefined ? null : <Icon size={20} />}
+      {"variant" in nodeSpec ? null : renderKindIcon(nodeSpec.kind, 20)}
       {componentTitle(nodeSpec)}
       <DatabaseTargets kind={nodeSpec.kind} />
     </div>,

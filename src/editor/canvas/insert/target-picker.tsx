@@ -5,7 +5,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
@@ -41,7 +41,6 @@ export function TargetPicker() {
   }));
   return (
     <CommandPalette
-      open
       onClose={close}
       placeholder={placeholder}
       find={(query) => [{ id: "choices", heading, commands: rankCommands(closingCommands, query) }]}
@@ -88,12 +87,11 @@ function containerOptions(session: Session, design: Design, selected: ReadonlySe
 
 export function commandFor(node: DesignNode): Omit<PaletteCommand, "onRun"> {
   const kind = catalog.get(node.kind);
-  const Icon = kindIcons.get(node.kind);
   return {
     id: node.id,
     label: recordName(node),
     hint: kind === undefined ? node.kind : nodeCaption(node, kind),
     keywords: [node.kind, node.id],
-    icon: Icon === undefined ? undefined : <Icon size={16} />,
+    icon: renderKindIcon(node.kind),
   };
 }

@@ -11,7 +11,14 @@ import { type JourneyHighlight, routingOf } from "#src/editor/shared/journeys/jo
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useAction,
+  useIsReadOnly,
+  useIsRedacted,
+  useSession,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -20,10 +27,7 @@ import styles from "../canvas-bars.module.css";
 import { getSelectedEdge } from "../canvas-context.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
-const views = [
-  { value: "diagram", label: "Diagram" },
-  { value: "sequence", label: "Sequence" },
-] as const;
+const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
 
 /** Names the highlighted journey above the canvas, with its total latency and a menu of the other journeys. */
 export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyId" | "path">) {
@@ -74,7 +78,7 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
   const isSaturated = useSession(({ headline }) => findById(headline?.journeys, journeyId)?.saturated);
-  const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
+  const areMetricsHidden = useIsRedacted();
   const sequence = useSession((state) => findById(routingOf(state)?.journeys, journeyId)?.flow?.sequence);
   // A component has one badge, but each call to it is a step.
   const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;

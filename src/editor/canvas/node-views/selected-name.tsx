@@ -5,7 +5,7 @@ import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { useCanvas } from "../canvas-context.ts";
+import { useBox, useCanvas } from "../canvas-context.ts";
 import { isCard } from "../canvas-store.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
@@ -31,7 +31,7 @@ export function SelectedName(): ReactElement | null {
 }
 
 function NameLabel({ id, name }: { readonly id: string; readonly name: string }): ReactElement | null {
-  const box = useCanvas((state) => state.boxes.get(id));
+  const box = useBox(id);
   const unitsPerPixel = useUnitsPerPixel();
   if (box === undefined) return null;
   const fontSize = label.fontSize * unitsPerPixel;

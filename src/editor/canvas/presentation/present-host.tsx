@@ -1,7 +1,7 @@
 import { Suspense, useMemo } from "react";
-import { canvasItemCount } from "#src/core/design/queries.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
 import type { Action } from "#src/editor/session/actions.ts";
+import { requireContent } from "#src/editor/session/actions.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
@@ -22,7 +22,7 @@ export function PresentHost() {
         group: "view",
         shortcuts: ["Alt+Z"],
         keywords: ["slides", "full screen", "show", "zen", "talk"],
-        disabledReason: ({ design }) => (canvasItemCount(design) === 0 ? "The design is empty." : null),
+        disabledReason: requireContent,
         run: () => setPresentation(session, isPresenting ? null : { slideIndex: 0, visibleIds: null }),
       },
       {

@@ -1,9 +1,10 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
-import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from "react";
 import type { Scenario } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { callAll } from "#src/core/util/listeners.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { questionOf, questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -11,8 +12,9 @@ import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";
 import { blastRadiusSlice, presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useDiagram, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useDiagram, useIsRedacted, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
 import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { viewExtent } from "#src/io/svg/view-labels.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
@@ -56,7 +58,7 @@ export function PresentLayer() {
     if (slide?.view?.id !== openViewId) session.openView(slide?.view);
   });
   useLaserTool();
-  const isRedacted = useSession((state) => state.redaction !== null);
+  const isRedacted = useIsRedacted();
   // A question that the presenter asks replaces the slide's.
   const isAsking = useUi(openQuestionSlice) !== null;
   if (slide === undefined) return null;
@@ -177,8 +179,7 @@ const bottomRevealZone = 120;
 
 /** Enters full screen and sets `data-presenting` on the page, which hides the editor UI. */
 function useFullScreen(onExit: () => void): void {
-  const onExitRef = useRef(onExit);
-  onExitRef.current = onExit;
+  const exit = useEffectEvent(onExit);
   useLayoutEffect(() => {
     const page = document.documentElement;
     page.dataset["presenting"] = "";
@@ -187,16 +188,15 @@ function useFullScreen(onExit: () => void): void {
     const onMove = ({ clientY }: PointerEvent) => {
       page.dataset["presenting"] = clientY > innerHeight - bottomRevealZone ? "used" : "";
     };
-    window.addEventListener("pointermove", onMove);
+
     // If the browser denies full screen, present in the window.
     page.requestFullscreen?.().catch(() => {});
-    const onChange = () => {
-      if (document.fullscreenElement === null) onExitRef.current();
-    };
-    document.addEventListener("fullscreenchange", onChange);
+    const stops = [
+      listen(window, "pointermove", onMove),
+      listen(document, "fullscreenchange", () => document.fullscreenElement === null && exit()),
+    ];
     return () => {
-      window.removeEventListener("pointermove", onMove);
-      document.removeEventListener("fullscreenchange", onChange);
+      callAll(stops);
       delete page.dataset["presenting"];
       if (document.fullscreenElement !== null) void document.exitFullscreen().catch(() => {});
     };

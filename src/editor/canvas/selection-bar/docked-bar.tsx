@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, Suspense, useRef } from "react";
+import { type ReactNode, Suspense, useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
@@ -6,7 +6,6 @@ import { recordName } from "#src/core/design/names.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
-import type { NodeMetricValue } from "#src/editor/shared/components/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -19,7 +18,7 @@ import { placeConnectedNode } from "../placement/place-node.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
 import styles from "./selection-bar.module.css";
 
-const MetricValue = lazyComponent<ComponentProps<typeof NodeMetricValue>>(
+const MetricValue = lazyComponent(
   async () => (await import("#src/editor/shared/components/node-metric-value.tsx")).NodeMetricValue,
   () => "–",
 );

@@ -5,16 +5,16 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
 import { containerTypeOf, setContainerType } from "#src/core/editing/drawing/set-container-type.ts";
+import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
 import { toolNameOf } from "#src/editor/shared/components/node-creation.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
-import { useKindMenu } from "#src/editor/shared/components/use-kind-menu.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { usePaneLayout } from "#src/editor/shared/pane-layout.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Stepper } from "#src/editor/widgets/fields/stepper.tsx";
-import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
+import { Menu } from "#src/editor/widgets/menu.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { containerTypes } from "../insert/drawn-types.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
@@ -67,11 +67,10 @@ function ContainerTypeButton({ id, current }: { readonly id: string; readonly cu
 
 function ComponentControls({ node }: { readonly node: DesignNode }): ReactElement {
   const tools = useCanvasTools();
-  const Icon = kindIcons.get(node.kind);
   return (
     <>
       <span className={styles["ownSettings"]}>
-        <KindButton node={node}>{Icon && <Icon size={14} />}</KindButton>
+        <KindButton node={node}>{renderKindIcon(node.kind, 14)}</KindButton>
         <Instances node={node} />
       </span>
       <Button
@@ -92,10 +91,6 @@ function ComponentControls({ node }: { readonly node: DesignNode }): ReactElemen
 function KindButton({ node, children }: { readonly node: DesignNode; readonly children: ReactNode }): ReactElement {
   const label = `Component type: ${node.shape ? "None" : catalog.get(node.kind)?.title}`;
   return <Menu trigger={menuButton(label, children)} items={<KindEntries node={node} />} />;
-}
-
-function KindEntries({ node }: { readonly node: DesignNode }): ReactElement {
-  return <MenuEntries entries={useKindMenu(useDesign(), node)} />;
 }
 
 function menuButton(label: string, content: ReactNode): ReactElement {

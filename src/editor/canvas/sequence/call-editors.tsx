@@ -17,6 +17,7 @@ import { useDiagram } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
@@ -74,11 +75,7 @@ export function LabelInput({ editor: { layout, edit, setPopup }, row }: CallProp
   );
 }
 
-const operations = [
-  { value: "", label: "Same as the incoming request" },
-  { value: "read", label: "Read" },
-  { value: "write", label: "Write" },
-] as const;
+const operations = labeledOptions({ "": "Same as the incoming request", read: "Read", write: "Write" });
 
 export function CallOptions({ editor: { design, journeyId, edit, setPopup }, row }: CallProps): ReactElement {
   const { caller, callIndex, target } = row.call;
@@ -221,7 +218,6 @@ export function CallPicker({
   const commands = [...design.nodes.values()].filter(isCallable).map((node) => toCommand(node));
   return (
     <CommandPalette
-      open
       label={`Add call from ${caller}`}
       placeholder={`${caller} calls…`}
       onClose={() => setPopup(null)}

@@ -256,10 +256,7 @@ function useSequenceKeys(editor: SequenceEditor, actions: readonly Action[], scr
     if (action !== undefined) runOrExplain(editor, action);
     else if (next !== undefined) editor.select(next);
   });
-  useLayoutEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    return listen(document, "keydown", listener);
-  }, []);
+  useLayoutEffect(() => listen(document, "keydown", (event) => onKeyDown(event)), []);
 }
 
 /** Moves the focus with the selection, and returns it there if an edit or a closing popup drops it. */
@@ -286,14 +283,13 @@ function useRowFocus(
     const row = selectedRowIn(scroller);
     if (!row || scroller === null || selected === undefined || row.matches(":active")) return;
     const { box, labelBlock, arrow } = selected;
-    const nearest = (now: number, min: number, max: number): number => clamp(now, min, max);
     const right = Math.max(arrow.toX, rightOf(labelBlock.box)) + 40 + layout.width - layout.latencyX;
     const bottom = selected === layout.rows.at(-1) ? layout.height : bottomOf(box) + 24;
     scroller.scrollTo(
       selected === layout.rows[0]
         ? 0
-        : nearest(scroller.scrollLeft, right - scroller.clientWidth, labelBlock.box.x - 100),
-      nearest(scroller.scrollTop, zoom * bottom - scroller.clientHeight, zoom * (box.y - layout.headerHeight - 24)),
+        : clamp(scroller.scrollLeft, right - scroller.clientWidth, labelBlock.box.x - 100),
+      clamp(scroller.scrollTop, zoom * bottom - scroller.clientHeight, zoom * (box.y - layout.headerHeight - 24)),
     );
   }, [scroller, selected?.key, selected?.box.y]);
 }

@@ -6,7 +6,7 @@ import { findById, groupBy } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -26,7 +26,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
   const design = useDesign();
   const problem = useSession(({ analysisProblems }) => analysisProblems[0]?.message);
   // The latencies describe the analysis, which a simulation's failures would contradict.
-  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  const isSimulating = useIsSimulating();
   const showMetrics =
     useSession(
       (state) => shouldShowMetrics(state) && state.report?.journeys.some(({ id }) => id === journeyId) === true,

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { createFontEmbedder } from "#src/io/svg/embed-font.ts";
 import { drawSequencePanes } from "#src/io/svg/sequence/draw-sequence.ts";
@@ -37,18 +38,14 @@ export function useSequenceImages(design: Design, layout: SequenceLayout): Seque
 function useImage({ svg, box: { width, height } }: Parts["body"]): PaneImage | undefined {
   const [image, setImage] = useState<PaneImage>();
   useEffect(() => {
-    let isCurrent = true;
-    const load = async (): Promise<void> => {
+    const load = async (): Promise<PaneImage> => {
       const src = `data:image/svg+xml,${encodeURIComponent(await embedFont(svg).catch(() => svg))}`;
       await Object.assign(new Image(), { src })
         .decode()
         .catch(() => {});
-      if (isCurrent) setImage({ src, width, height });
+      return { src, width, height };
     };
-    void load();
-    return () => {
-      isCurrent = false;
-    };
+    return onResolved(load(), setImage);
   }, [svg, width, height]);
   return width === 0 ? undefined : image;
 }

@@ -10,7 +10,7 @@ export interface ExpandedShardsProps {
   readonly nameEditor?: ReactNode;
 }
 
-const { Component: ShardDiagram, preload } = preloadableComponent<ExpandedShardsProps>(
+const { Component: ShardDiagram, preload } = preloadableComponent(
   async () => (await import("./shard-diagram.tsx")).ShardDiagram,
   () => <FailedOverlay />,
 );

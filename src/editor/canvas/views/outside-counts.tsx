@@ -7,7 +7,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { useCanvas } from "../canvas-context.ts";
+import { useBox, useCanvas } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { addToView } from "./view-commands.ts";
@@ -28,7 +28,7 @@ export function OutsideCounts(): ReactNode {
 
 function OutsideCount({ id, ends }: { readonly id: string; readonly ends: readonly string[] }): ReactNode {
   const session = useSessionCommands();
-  const box = useCanvas(({ boxes }) => boxes.get(id));
+  const box = useBox(id);
   if (box === undefined) return null;
   const design = session.getDesign();
   const count = `${nodeName(design, id)} has ${formatQuantity(ends.length, "connection")} outside this view.`;

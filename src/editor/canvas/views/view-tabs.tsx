@@ -123,7 +123,7 @@ export function ViewTabs(): ReactNode {
           </EmptyState>
         </div>
       )}
-      {prompt === "member" && <CommandPalette open onClose={closePrompt} placeholder="Add to view" find={findHidden} />}
+      {prompt === "member" && <CommandPalette onClose={closePrompt} placeholder="Add to view" find={findHidden} />}
       {open && <OutsideCounts />}
     </>
   );

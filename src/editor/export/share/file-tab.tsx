@@ -3,16 +3,14 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { describeOmissions, writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { TextPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons, type ShareHandler } from "./share-buttons.tsx";
 
-const fileFormats = [
-  { value: "plimsoll.json", label: "JSON" },
-  { value: "line.txt", label: "Text syntax" },
-];
+const fileFormats = labeledOptions({ "plimsoll.json": "JSON", "line.txt": "Text syntax" });
 
 export function FileTab() {
   const design = useDesign();

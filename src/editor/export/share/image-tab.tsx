@@ -8,6 +8,7 @@ import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-s
 import { preferences, setImagePreferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDiagram, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { labeledOptions, optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
@@ -20,12 +21,9 @@ import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
 import { useViewChoice } from "./use-view-choice.tsx";
 
-const views = [
-  { value: "diagram", label: "Diagram" },
-  { value: "sequence", label: "Sequence" },
-];
-const themes = imageThemes.map((value) => ({ value, label: capitalize(value) }));
-const backgrounds = imageBackgrounds.map((value) => ({ value, label: capitalize(value) }));
+const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
+const themes = optionsOf(imageThemes, capitalize);
+const backgrounds = optionsOf(imageBackgrounds, capitalize);
 
 export function ImageTab() {
   const session = useSessionCommands();

@@ -15,6 +15,7 @@ import {
 } from "#src/editor/shared/team-url.ts";
 import { useDesign, useDiagram } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -90,10 +91,7 @@ export function LinkTab() {
           <SelectField
             label="Opens on"
             value={viewId}
-            options={[
-              { value: "", label: mainViewName },
-              ...Array.from(views.values(), (view) => ({ value: view.id, label: recordName(view) })),
-            ]}
+            options={optionsById(views.values(), recordName, mainViewName)}
             onChange={setViewId}
           />
         )}

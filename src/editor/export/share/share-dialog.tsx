@@ -6,10 +6,18 @@ import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-s
 import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useAction, useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useAction,
+  useDesign,
+  useIsRedacted,
+  useReport,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { onResolved } from "#src/editor/widgets/schedule.ts";
 import { formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
 import { toFencedBlock } from "#src/io/formats/mermaid/write.ts";
 import { describeExportError } from "../describe-export-error.ts";
@@ -22,7 +30,7 @@ import { copyHandler, type ShareHandler } from "./share-buttons.tsx";
 import { allViews, useViewChoice } from "./use-view-choice.tsx";
 
 const tools = formats.map(({ extension, title }) => ({ value: extension, label: title }));
-const tables = tableNames.map((name) => ({ value: name, label: capitalize(name) }));
+const tables = optionsOf(tableNames, capitalize);
 
 const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler>> => ({
   "Copy for GitHub": copyHandler(toFencedBlock(flowchart), "a Mermaid block for a README, an issue, or a pull request"),
@@ -32,22 +40,20 @@ function ToolsTab() {
   const design = useDesign();
   const [diagrams, viewField] = useViewChoice(allViews);
   const report = useReport();
-  const omitsAutoSizes = useSession((state) => state.redaction !== null);
+  const omitsAutoSizes = useIsRedacted();
   const [extension, setExtension] = useState(formats[0].extension);
   const [table, setTable] = useState<TableName>("parts");
   const [output, setOutput] = useState({ text: null as string | null, extension, note: "" });
   const format = formats.find((candidate) => candidate.extension === extension) ?? formats[0];
   useEffect(() => {
-    let isCurrent = true;
-    const show = (text: string | null, note: string) =>
-      isCurrent && setOutput({ text, note, extension: format.extension });
-    format.write({ design, diagrams, report, table, omitsAutoSizes }).then(
-      (text) => show(text, text === null ? `This format requires ${format.needs}.` : `Not exported: ${format.loses}`),
-      (error: unknown) => show(null, describeExportError(error)),
+    const written = format.write({ design, diagrams, report, table, omitsAutoSizes }).then(
+      (text) => ({
+        text,
+        note: text === null ? `This format requires ${format.needs}.` : `Not exported: ${format.loses}`,
+      }),
+      (error: unknown) => ({ text: null, note: describeExportError(error) }),
     );
-    return () => {
-      isCurrent = false;
-    };
+    return onResolved(written, (result) => setOutput({ ...result, extension: format.extension }));
   }, [format, design, diagrams, report, table, omitsAutoSizes]);
   return (
     <>

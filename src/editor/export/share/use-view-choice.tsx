@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { useDesign, useDiagram } from "#src/editor/ui-store/use-session.ts";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { allDiagrams } from "#src/io/all-diagrams.ts";
 
@@ -21,8 +22,7 @@ export function useViewChoice(initial?: string): readonly [diagrams: readonly De
     return [id === openId ? open : diagramOf(design, open.views.get(id))];
   }, [design, open, id, openId]);
   const options = [
-    { value: "", label: mainViewName },
-    ...Array.from(open.views, ([value, view]) => ({ value, label: recordName(view) })),
+    ...optionsById(open.views.values(), recordName, mainViewName),
     { value: allViews, label: "All views" },
   ];
   const field = <SelectField label="View to export" value={id} options={options} onChange={setId} />;

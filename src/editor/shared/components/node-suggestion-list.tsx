@@ -1,9 +1,9 @@
 import { Command } from "cmdk";
 import { Ellipsis } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, useLayoutEffect, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { kindIcons } from "../kind-assets.ts";
+import { renderKindIcon } from "../kind-assets.ts";
 import styles from "./node-suggestion-list.module.css";
 import { allSuggestions, type NodeSuggestion } from "./node-suggestions.ts";
 
@@ -31,12 +31,11 @@ export function NodeSuggestionList({ heading, find, onHighlight, onSelect }: Nod
     isShort && highlightedKey === showAllKey
       ? null
       : (choices.find(({ key }) => key === highlightedKey) ?? choices[0] ?? null);
-  const onHighlightRef = useRef(onHighlight);
-  onHighlightRef.current = onHighlight;
+  const highlight = useEffectEvent(onHighlight);
   useLayoutEffect(() => input.current?.focus(), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key and title identify a suggestion.
-  useLayoutEffect(() => onHighlightRef.current(current), [current?.key, current?.title]);
-  useLayoutEffect(() => () => onHighlightRef.current(null), []);
+  useLayoutEffect(() => highlight(current), [current?.key, current?.title]);
+  useLayoutEffect(() => () => highlight(null), []);
   return (
     <Command
       label={heading}
@@ -77,10 +76,9 @@ export function NodeSuggestionList({ heading, find, onHighlight, onSelect }: Nod
 }
 
 function renderItem(choice: NodeSuggestion, onSelect: (choice: NodeSuggestion) => void): ReactElement {
-  const Icon = kindIcons.get(choice.kind);
   return (
     <Command.Item key={choice.key} value={choice.key} className={styles["item"]} onSelect={() => onSelect(choice)}>
-      <span className={styles["icon"]}>{Icon === undefined ? null : <Icon size={16} />}</span>
+      <span className={styles["icon"]}>{renderKindIcon(choice.kind)}</span>
       <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
       {choice.hint === "" ? null : <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>}
     </Command.Item>

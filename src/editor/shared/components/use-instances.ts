@@ -3,7 +3,7 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsRedacted, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 interface Instances {
   readonly count: number;
@@ -18,7 +18,7 @@ interface Instances {
 export function useInstances(node: DesignNode): Instances | null {
   const session = useSessionCommands();
   const analyzed = useSession((state) => state.nodeMetrics.get(node.id)?.instances);
-  const areMetricsHidden = useSession((state) => state.redaction !== null);
+  const areMetricsHidden = useIsRedacted();
   const kind = catalog.get(node.kind);
   const resolved = kindDirectory.numberOf(node.kind, node.settings ?? {}, "instances");
   if (kind === undefined || resolved === undefined) return null;

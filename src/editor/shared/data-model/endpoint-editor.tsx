@@ -12,6 +12,7 @@ import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { optionsById, optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
@@ -19,7 +20,7 @@ import { RecordList } from "./record-list.tsx";
 import { showTable } from "./show-table.ts";
 
 /** Edits the endpoints of one component, or all of the design's endpoints if `servedBy` is omitted. */
-export function EndpointEditor({ servedBy }: { readonly servedBy?: string }): JSX.Element {
+export function EndpointEditor({ servedBy }: { readonly servedBy: string | undefined }): JSX.Element {
   const session = useSessionCommands();
   const design = useDesign();
   const hasServers = [...design.nodes.values()].some((node) => serverFit(node) !== "impossible");
@@ -62,21 +63,18 @@ function addEndpoint({ getDesign, run }: Session, text: string, servedBy = ""): 
   return error === null ? succeed(`${name}. Journey: ${toEndpointRow(design, added).journey || "none"}.`) : fail(error);
 }
 
-const methodOptions = endpointMethods.map((value) => ({ value, label: value }));
+const methodOptions = optionsOf(endpointMethods, String);
 
 function JourneyField({ endpoint }: { readonly endpoint: Endpoint }): JSX.Element {
   const { runOrNotify } = useSessionCommands();
-  const journeys = [...useSession(({ design }) => design.journeys).values()];
+  const journeys = useSession(({ design }) => design.journeys);
   const name = endpointName(endpoint);
   return (
     <SelectField
       label={`Journey of ${name}`}
       hideLabel
       value={endpoint.journey ?? ""}
-      options={[
-        { value: "", label: "No journey" },
-        ...journeys.map((each) => ({ value: each.id, label: recordName(each) })),
-      ]}
+      options={optionsById(journeys.values(), recordName, "No journey")}
       onChange={(id) =>
         runOrNotify(`Edit ${name}`, setEndpoint, { endpoint: withField(endpoint, "journey", nonEmpty(id)) })
       }
@@ -111,10 +109,7 @@ function EndpointForm({ endpoint, showsServer }: EndpointFormProps): JSX.Element
       <SelectField
         label="Entity"
         value={endpoint.entity ?? ""}
-        options={[
-          { value: "", label: "None" },
-          ...[...entities.values()].map((each) => ({ value: each.id, label: entityName(each) })),
-        ]}
+        options={optionsById(entities.values(), entityName, "None")}
         onChange={(id) => choose(withField(endpoint, "entity", nonEmpty(id)))}
       />
       {showsServer && (

@@ -18,7 +18,7 @@ import { RecordList } from "./record-list.tsx";
 import { showTable } from "./show-table.ts";
 
 /** Edits the entities in one store, or all of the design's entities if `store` is omitted. */
-export function EntityEditor({ store }: { readonly store?: string }): JSX.Element {
+export function EntityEditor({ store }: { readonly store: string | undefined }): JSX.Element {
   const session = useSessionCommands();
   const design = useDesign();
   const hasStores = [...design.nodes.values()].some((node) => storeFit(node) === "usual");

@@ -1,7 +1,9 @@
 import type { JSX } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import type { OwnerFit } from "#src/core/inference/owner-kinds.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 
 interface OwnerFieldProps {
@@ -15,7 +17,6 @@ interface OwnerFieldProps {
 /** Chooses the component that stores an entity or serves an endpoint. The usual types come first. */
 export function OwnerField({ label, value = "", fitOf, onChange }: OwnerFieldProps): JSX.Element {
   const nodes = [...useSession(({ design }) => design.nodes).values()];
-  const toOption = ({ id, name = id }: DesignNode) => ({ value: id, label: name });
   const usual = nodes.filter((node) => fitOf(node) === "usual");
   const others = nodes.filter(
     (node) => fitOf(node) === "unusual" || (node.id === value && fitOf(node) === "impossible"),
@@ -26,7 +27,7 @@ export function OwnerField({ label, value = "", fitOf, onChange }: OwnerFieldPro
     <SelectField
       label={label}
       value={value}
-      options={[{ value: "", label: "Unassigned" }, ...usual.map(toOption), ...divider, ...others.map(toOption)]}
+      options={[...optionsById(usual, recordName, "Unassigned"), ...divider, ...optionsById(others, recordName)]}
       onChange={onChange}
     />
   );

@@ -5,6 +5,7 @@ import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
 import { formatHandlers, handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./handled-by-field.module.css";
 
@@ -37,7 +38,7 @@ export function HandledByField({ journeyId, isNew = false, isInList = false, hid
   // A guess is an option of its own, so that picking the same service confirms it.
   const value = isGuess || current.length > 1 ? "" : (current[0]?.id ?? "");
   const summary = `${isGuess ? "Guess: " : ""}${formatHandlers(handledBy)}`;
-  const options = choices.map(({ id, label }) => ({ value: id, label }));
+  const options = optionsById(choices, ({ label }) => label);
 
   function choose(handlerId: string | null): void {
     field.current?.querySelector("select")?.focus();

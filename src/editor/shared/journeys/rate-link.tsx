@@ -1,15 +1,16 @@
 import { Link2 } from "lucide-react";
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Design, Journey } from "#src/core/design/document.ts";
+import type { Journey } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./rate-link.module.css";
 
 /** Shows whether a journey's rate is linked to the requirements, and offers to relink a rate that was set manually. */
-export function RateLink({ design, journey }: { readonly design: Design; readonly journey: Journey }) {
+export function RateLink({ journey }: { readonly journey: Journey }) {
+  const design = useDesign();
   const session = useSessionCommands();
   const linked = linkedRatePerSecond(design, journey);
   if (linked === null || journey.users !== undefined) return null;

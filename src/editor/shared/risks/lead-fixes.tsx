@@ -5,7 +5,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import type { FixListProps } from "./lead-fixes-list.tsx";
 
-const FixList = lazyComponent<FixListProps>(async () => (await import("./lead-fixes-list.tsx")).FixList);
+const FixList = lazyComponent(async () => (await import("./lead-fixes-list.tsx")).FixList);
 
 /** Offers the fixes for the design's main problem, or for a component that's above its utilization target. */
 export function LeadFixes({ nodeId }: FixListProps) {

@@ -8,7 +8,7 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
-import { recover, simulateScenario, useShownRun, useSimulatedEffects } from "#src/editor/shared/simulate.ts";
+import { recover, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";
 import { useSaveScenario } from "#src/editor/shared/use-save-scenario.ts";
 import { availableUntilMs, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -188,7 +188,7 @@ function PlayerMenuEntries() {
   const actions = useActions();
   const state = useSession((current) => current);
   const isReadOnly = useIsReadOnly();
-  const effects = useSimulatedEffects() ?? [];
+  const effects = useShownRun((run) => run.effects) ?? [];
   const saveScenario = useSaveScenario();
   const isSlowMotion = useUi(playbackSlice, ({ selectedSpeed }) => selectedSpeed === slowMotionSpeed);
   const scenarios = effectScenarios(state.design).map(

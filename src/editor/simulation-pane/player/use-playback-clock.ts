@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
+import { playbackSlice, useIsSimulating, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 
 /** The update interval if the user prefers reduced motion. */
@@ -10,7 +10,7 @@ const reducedMotionQuery = "(prefers-reduced-motion: reduce)";
 /** Advances the playback in real time while it's visible. */
 export function usePlaybackClock(): void {
   const playback = usePlaybackCommands();
-  const isShown = useUi(playbackSlice, (state) => state.run !== null);
+  const isShown = useIsSimulating();
   const isMoving = useUi(playbackSlice, (state) => state.isLive || state.isPlaying);
   useEffect(() => {
     if (!isShown || !isMoving) return;

@@ -42,63 +42,58 @@ interface ChoiceDetails {
   readonly label: string;
   /** The type of target. Null if the effect applies to all traffic. */
   readonly targetType: "part" | "served-part" | "scaling-part" | "container" | "edge" | "cache" | null;
-  readonly amount: EffectAmountField | null;
-  /** Whether the effect has a duration. A cache flush has none, because the cache refills automatically. */
-  readonly hasEnd: boolean;
+  readonly amount?: EffectAmountField;
 }
 
 const instances = { label: "Instances", min: 1, max: 100_000, integer: true, scale: 1 } as const;
 const factor = { unit: "×", min: 0, max: 1_000_000, integer: false, scale: 1 } as const;
 
 export const effectChoices: Readonly<Record<EffectChoice, ChoiceDetails>> = {
-  "part-down": { type: "down", label: "Component outage", targetType: "part", amount: null, hasEnd: true },
+  "part-down": { type: "down", label: "Component outage", targetType: "part" },
   "instances-down": {
     type: "down",
     label: "Instance failure",
     targetType: "served-part",
     amount: { ...instances, unit: "down", defaultValue: 1 },
-    hasEnd: true,
   },
-  "zone-down": { type: "down", label: "Zone or region outage", targetType: "container", amount: null, hasEnd: true },
+  "zone-down": { type: "down", label: "Zone or region outage", targetType: "container" },
   slow: {
     type: "slow",
     label: "Slowdown",
     targetType: "served-part",
     amount: { ...factor, label: "Slowdown factor", defaultValue: 10 },
-    hasEnd: true,
   },
   errors: {
     type: "errors",
     label: "Errors",
     targetType: "part",
     amount: { label: "Error rate", unit: "%", defaultValue: 50, min: 0, max: 100, integer: false, scale: 100 },
-    hasEnd: true,
   },
-  "edge-cut": { type: "partition", label: "Connection failure", targetType: "edge", amount: null, hasEnd: true },
-  "cut-off": { type: "partition", label: "Network partition", targetType: "part", amount: null, hasEnd: true },
-  cold: { type: "cold", label: "Cache flush", targetType: "cache", amount: null, hasEnd: false },
+  "edge-cut": { type: "partition", label: "Connection failure", targetType: "edge" },
+  "cut-off": { type: "partition", label: "Network partition", targetType: "part" },
+  cold: { type: "cold", label: "Cache flush", targetType: "cache" },
   traffic: {
     type: "traffic",
     label: "Load change",
     targetType: null,
     amount: { ...factor, label: "Load multiplier", defaultValue: 3 },
-    hasEnd: true,
   },
   release: {
     type: "release",
     label: "Rolling deployment",
     targetType: "served-part",
     amount: { ...instances, unit: "at a time", defaultValue: 1 },
-    hasEnd: true,
   },
   scale: {
     type: "scale",
     label: "Scheduled scaling",
     targetType: "scaling-part",
     amount: { ...instances, unit: "minimum", defaultValue: 10 },
-    hasEnd: true,
   },
 };
+
+/** Whether the effect has a duration. A cache flush has none, because the cache refills automatically. */
+export const hasEnd = (type: EffectType): boolean => type !== "cold";
 
 export const choiceOrder = Object.keys(effectChoices).filter(isChoice);
 
@@ -165,12 +160,12 @@ export function findEffectTargets(design: Design, choice: EffectChoice): readonl
 
 /** Builds an effect with the default amount. Without `forMs`, it lasts until the end of the run. */
 export function buildEffect(choice: EffectChoice, target?: string, forMs?: number): Omit<ScenarioEffect, "atMs"> {
-  const { type, amount, hasEnd } = effectChoices[choice];
+  const { type, amount } = effectChoices[choice];
   return {
     type,
     ...definedFields({ target }),
-    ...(amount !== null && { amount: amount.defaultValue / amount.scale }),
-    ...(forMs !== undefined && hasEnd && { forMs }),
+    ...(amount && { amount: amount.defaultValue / amount.scale }),
+    ...(forMs !== undefined && hasEnd(type) && { forMs }),
   };
 }
 

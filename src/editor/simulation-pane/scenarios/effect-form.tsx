@@ -4,8 +4,9 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { choiceOrder, effectChoiceOf, effectChoices, findEffectTargets, withChoice } from "./effect-choices.ts";
+import { choiceOrder, effectChoiceOf, effectChoices, findEffectTargets, hasEnd, withChoice } from "./effect-choices.ts";
 import { withTimes } from "./scenario-edits.ts";
 import styles from "./scenarios.module.css";
 
@@ -23,7 +24,7 @@ interface EffectFormProps {
 /** Edits an effect's type, target, amount, start time, and duration. */
 export function EffectForm({ design, effect, onChange, onCommit, onRemove }: EffectFormProps) {
   const choice = effectChoiceOf(design, effect);
-  const { amount, targetType, hasEnd } = effectChoices[choice];
+  const { amount, targetType } = effectChoices[choice];
   const targets = findEffectTargets(design, choice);
   // List the stored target even if it isn't valid for this effect type.
   const isListed = targets.some(({ id }) => id === effect.target);
@@ -48,12 +49,12 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
         <SelectField
           label={targetType === "edge" ? "Connection" : "Target"}
           value={effect.target ?? ""}
-          options={options.map(({ id, name }) => ({ value: id, label: name }))}
+          options={optionsById(options, ({ name }) => name)}
           onChange={(target) => onChange({ ...effect, target })}
         />
       )}
       <div className={styles["times"]}>
-        {amount === null ? null : (
+        {amount === undefined ? null : (
           <NumberField
             label={amount.label}
             unit={amount.unit}
@@ -72,7 +73,7 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
           max={maxSeconds}
           onCommit={(seconds) => onCommit(withTimes(effect, seconds * 1000, effect.forMs ?? null))}
         />
-        {hasEnd ? (
+        {hasEnd(effect.type) ? (
           <NumberField
             label="Duration"
             unit="s"

@@ -27,16 +27,14 @@ export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
   const title = savedQuestionTitle(design, scenario);
   const runMs = schedulePlayback(effects, 0).seconds * 1000;
   const isReadOnly = useIsReadOnly();
-  const shown = expandedIndex === null ? undefined : effects[expandedIndex];
+
+  const toggle = (index: number): void => setExpandedIndex(index === expandedIndex ? null : index);
 
   function save(label: string, next: Scenario, gesture?: string): void {
     setError(run(label, updateScenario, { scenario: next }, gesture));
   }
 
   /** Saves typed input. Returns any error, so that the field can show it next to the rejected text. */
-  function saveInput(label: string, next: Scenario): string | null {
-    return run(label, updateScenario, { scenario: next });
-  }
 
   function change(index: number, effect: ScenarioEffect): void {
     save(`Change ${title}`, withEffect(scenario, index, effect), `${scenario.id} effect ${index}`);
@@ -49,7 +47,7 @@ export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
         scenario={scenario}
         runMs={runMs}
         selectedIndex={expandedIndex}
-        onSelect={(index) => setExpandedIndex(index === expandedIndex ? null : index)}
+        onSelect={toggle}
         onChange={change}
       />
       <ol className={styles["effects"]} aria-label={`Effects of ${title}`}>
@@ -60,18 +58,20 @@ export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
               type="button"
               className={styles["line"]}
               aria-expanded={index === expandedIndex}
-              onClick={() => setExpandedIndex(index === expandedIndex ? null : index)}
+              onClick={() => toggle(index)}
             >
               <span>{describeEffect(design, effect)}</span>
               <span className={styles["when"]}>{formatEffectTiming(effect)}</span>
             </button>
-            {index === expandedIndex && shown !== undefined ? (
+            {index === expandedIndex ? (
               <FieldScope value={`scenario ${scenario.id} ${index}`}>
                 <EffectForm
                   design={design}
-                  effect={shown}
+                  effect={effect}
                   onChange={(next) => change(index, next)}
-                  onCommit={(next) => saveInput(`Change ${title}`, withEffect(scenario, index, next))}
+                  onCommit={(next) =>
+                    run(`Change ${title}`, updateScenario, { scenario: withEffect(scenario, index, next) })
+                  }
                   onRemove={() => {
                     save(`Remove an effect from ${title}`, withoutEffect(scenario, index));
                     setExpandedIndex(null);

@@ -122,23 +122,25 @@ function labelOf(design: Design, { kind, node, edge, attempt, failed }: TraceRow
 }
 
 function columnsOf(design: Design): readonly Column<TraceRow>[] {
-  const time = (id: string, header: string, of: (row: TraceRow) => number | null): Column<TraceRow> => ({
-    id,
+  const time = (
+    header: string,
+    of: (row: TraceRow) => number | null,
+    format = formatCompactDuration,
+  ): Column<TraceRow> => ({
     header,
     align: "end",
-    cell: (row) => (id === "waiting" ? formatQueueDelay : formatCompactDuration)(of(row)),
+    cell: (row) => format(of(row)),
   });
   return [
     {
-      id: "step",
       header: "Span",
       cell: (row) =>
         row.edge === null ? labelOf(design, row) : `${labelOf(design, row)} (${edgeName(design, row.edge)})`,
     },
-    time("from", "Start", (row) => row.startMs),
-    time("to", "End", (row) => row.endMs),
-    time("waiting", "Queueing", (row) => (row.kind === "visit" ? row.waitingMs : null)),
-    time("service", "Service", (row) => (row.kind === "visit" ? row.serviceMs : null)),
-    { id: "outcome", header: "", cell: (row) => (row.failed ? "failed" : row.isOpen ? "in progress" : "") },
+    time("Start", (row) => row.startMs),
+    time("End", (row) => row.endMs),
+    time("Queueing", (row) => (row.kind === "visit" ? row.waitingMs : null), formatQueueDelay),
+    time("Service", (row) => (row.kind === "visit" ? row.serviceMs : null)),
+    { header: "", cell: (row) => (row.failed ? "failed" : row.isOpen ? "in progress" : "") },
   ];
 }

@@ -11,6 +11,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { failureCauseLabels } from "../simulation-text.ts";
@@ -57,7 +58,7 @@ function RunTraces({ run: newest }: { readonly run: SimulationRun }) {
           label="Traced journey"
           hideLabel
           value={journey}
-          options={ids.map((id) => ({ value: id, label: journeyName(design, id) }))}
+          options={optionsOf(ids, (id) => journeyName(design, id))}
           onChange={(id) => uiStore(session).set(selectedJourneySlice, id)}
         />
       )}
@@ -73,15 +74,14 @@ function RequestTraces({ design, picked }: { readonly design: Design; readonly p
   const shown = picked.find(({ key }) => key === selectedKey) ?? picked[0];
   if (shown === undefined) return <p className={styles["note"]}>No request of this journey has been traced yet.</p>;
   const columns: readonly Column<PickedTrace>[] = [
-    { id: "why", header: "Request", cell: ({ reason }) => reasonLabels[reason] },
+    { header: "Request", cell: ({ reason }) => reasonLabels[reason] },
     {
-      id: "at",
       header: "Arrived at",
       align: "end",
       cell: ({ trace }) => formatDurationMs(trace.arrivedMs, { digits: 4 }),
     },
-    { id: "latency", header: "Latency", align: "end", cell: ({ latencyMs }) => formatDurationMs(latencyMs) },
-    { id: "outcome", header: "Outcome", cell: ({ trace }) => formatOutcome(trace.outcome) },
+    { header: "Latency", align: "end", cell: ({ latencyMs }) => formatDurationMs(latencyMs) },
+    { header: "Outcome", cell: ({ trace }) => formatOutcome(trace.outcome) },
   ];
   return (
     <>

@@ -36,13 +36,6 @@ const TOKENS = [
 
 type ChartColors = Readonly<Record<(typeof TOKENS)[number], string>>;
 
-const LINE_COLOR: Readonly<Record<LineTone, keyof ChartColors>> = {
-  load: "--load",
-  ink: "--ink",
-  muted: "--muted",
-  near: "--near",
-  over: "--over",
-};
 const TEXT_COLOR: Readonly<Record<LineTone, keyof ChartColors>> = {
   load: "--load-text",
   ink: "--ink",
@@ -58,6 +51,13 @@ export interface PlotHandle {
   readonly destroy: () => void;
 }
 
+interface Painting {
+  readonly plot: uPlot;
+  readonly spec: LineChartSpec;
+  readonly colors: ChartColors;
+  readonly pixelRatio: number;
+}
+
 interface PlotEvents {
   readonly onCursor: (index: number | null) => void;
   /** Called with the x value when the user clicks the plot. */
@@ -71,7 +71,7 @@ function textWidth(text: string): number {
   return context.measureText(text).width;
 }
 
-function drawBand(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
+function drawBand({ plot, spec, colors, pixelRatio }: Painting): void {
   if (spec.band === undefined) return;
   const { ctx, bbox } = plot;
   const { low, high } = spec.band;
@@ -100,7 +100,7 @@ function drawBand(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRa
 }
 
 /** An arrowhead shows that the interval continues beyond the axis. */
-function drawXInterval(plot: uPlot, { xInterval }: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
+function drawXInterval({ plot, spec: { xInterval }, colors, pixelRatio }: Painting): void {
   if (xInterval === undefined) return;
   const { ctx, bbox } = plot;
   const [right, y, size] = [bbox.left + bbox.width, bbox.top + bbox.height, 4 * pixelRatio];
@@ -111,7 +111,7 @@ function drawXInterval(plot: uPlot, { xInterval }: LineChartSpec, colors: ChartC
 }
 
 /** Draws the target as a dashed horizontal line with its label. */
-function drawTarget(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
+function drawTarget({ plot, spec, colors, pixelRatio }: Painting): void {
   if (spec.target === undefined) return;
   const { ctx, bbox } = plot;
   const y = Math.round(plot.valToPos(spec.target.value, "y", true));
@@ -143,7 +143,7 @@ function drawTarget(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixel
 const markerSpace = { label: 14, lead: 6 } as const;
 
 /** Draws vertical marker lines, with their labels in a row above the plot. */
-function drawMarkers(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
+function drawMarkers({ plot, spec, colors, pixelRatio }: Painting): void {
   const { ctx, bbox } = plot;
   const visibleMarkers = (spec.markers ?? [])
     .map((marker) => ({ marker, x: Math.round(plot.valToPos(marker.x, "x", true)) }))
@@ -156,7 +156,7 @@ function drawMarkers(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixe
   );
   for (const [index, { marker, x }] of visibleMarkers.entries()) {
     const middle = centers[index] ?? x;
-    ctx.strokeStyle = colors[LINE_COLOR[marker.tone ?? "muted"]];
+    ctx.strokeStyle = colors[`--${marker.tone ?? "muted"}`];
     ctx.lineWidth = pixelRatio;
     ctx.setLineDash([3 * pixelRatio, 3 * pixelRatio]);
     ctx.beginPath();
@@ -172,7 +172,7 @@ function drawMarkers(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixe
   }
 }
 
-function drawDirectLabels(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
+function drawDirectLabels({ plot, spec, colors, pixelRatio }: Painting): void {
   const { ctx, bbox } = plot;
   const bottom = bbox.top + bbox.height;
   const ends = spec.series.flatMap((line) => {
@@ -244,12 +244,12 @@ export function drawLineChart(
   let layout = computeLayout(spec);
   const isLogY = spec.yAxis.scale === "log";
   const decorate =
-    (...painters: readonly ((plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number) => void)[]) =>
+    (...painters: readonly ((painting: Painting) => void)[]) =>
     (plot: uPlot) => {
       plot.ctx.save();
       plot.ctx.setLineDash([]);
       plot.ctx.font = LABEL_FONT.replace("11px", `${11 * uPlot.pxRatio}px`);
-      for (const paint of painters) paint(plot, spec, colors, uPlot.pxRatio);
+      for (const paint of painters) paint({ plot, spec, colors, pixelRatio: uPlot.pxRatio });
       plot.ctx.restore();
     };
   const axisOf = (axis: "xAxis" | "yAxis", maxTicks: () => number): uPlot.Axis => ({
@@ -290,11 +290,11 @@ export function drawLineChart(
         {},
         ...spec.series.map((line) => ({
           label: line.label,
-          stroke: colors[LINE_COLOR[line.tone ?? "load"]],
+          stroke: colors[`--${line.tone ?? "load"}`],
           width: 1.75,
           points: { show: false },
           ...(line.hasFill && {
-            fill: `color-mix(in srgb, ${colors[LINE_COLOR[line.tone ?? "load"]]} 10%, transparent)`,
+            fill: `color-mix(in srgb, ${colors[`--${line.tone ?? "load"}`]} 10%, transparent)`,
           }),
           ...(line.dash === true ? { dash: [5, 4] } : {}),
         })),

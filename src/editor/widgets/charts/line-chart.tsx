@@ -127,9 +127,8 @@ function Plot({ spec, height, onPick, onCursor, onFailure }: PlotProps) {
 function DataTable({ label, spec }: { readonly label: string; readonly spec: LineChartSpec }) {
   const rows = spec.x.map((_, index) => index);
   const columns: Column<number>[] = [
-    { id: "x", header: spec.xAxis.label, cell: (index) => spec.xAxis.format(spec.x[index] ?? Number.NaN) },
+    { header: spec.xAxis.label, cell: (index) => spec.xAxis.format(spec.x[index] ?? Number.NaN) },
     ...spec.series.map((line) => ({
-      id: line.label,
       header: line.label,
       align: "end" as const,
       cell: (index: number) => formatValue(line.values[index], spec),
@@ -141,7 +140,7 @@ function DataTable({ label, spec }: { readonly label: string; readonly spec: Lin
       !Number.isFinite(band.low[index])
         ? "–"
         : `${formatValue(band.low[index], spec)} to ${band.high[index] === Infinity ? "unbounded" : formatValue(band.high[index], spec)}`;
-    columns.push({ id: "band", header: band.label ?? "Range", align: "end", cell });
+    columns.push({ header: band.label ?? "Range", align: "end", cell });
   }
   return <Table caption={label} columns={columns} rows={rows} rowKey={String} />;
 }

@@ -4,6 +4,7 @@ import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import { classNames } from "../class-names.ts";
 import { isComposing } from "../shortcuts.ts";
 import styles from "./field.module.css";
@@ -210,8 +211,8 @@ function AmbiguousNumberPicker({ values, unit, onChoose }: AmbiguousNumberPicker
           key={value}
           type="button"
           className={styles["reading"]}
-          onPointerDown={(event) => event.preventDefault()}
-          onMouseDown={(event) => event.preventDefault()}
+          onPointerDown={keepFocus}
+          onMouseDown={keepFocus}
           onClick={() => onChoose(value)}
         >
           {formatWithUnit(value, unit)}

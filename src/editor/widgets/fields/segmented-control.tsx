@@ -1,10 +1,11 @@
 import { type ReactNode, useId } from "react";
+import type { Option } from "./options.ts";
 import styles from "./segmented-control.module.css";
 
 interface SegmentedControlProps<Value extends string | number> {
   readonly label: string;
   readonly value: Value;
-  readonly options: readonly { readonly value: Value; readonly label: string; readonly icon?: ReactNode }[];
+  readonly options: readonly (Option<Value> & { readonly icon?: ReactNode })[];
   readonly onChange: (value: Value) => void;
   readonly disabled?: boolean;
 }

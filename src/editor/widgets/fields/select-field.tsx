@@ -4,10 +4,9 @@ import { classNames } from "../class-names.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
 import { useIsDisabled } from "./field-store.ts";
+import type { Option } from "./options.ts";
 
-interface Option<Value extends string> {
-  readonly value: Value;
-  readonly label: string;
+interface SelectOption<Value extends string> extends Option<Value> {
   /** A heading. Options that have one follow the others. */
   readonly group?: string;
   readonly disabled?: boolean;
@@ -15,7 +14,7 @@ interface Option<Value extends string> {
 
 interface SelectFieldProps<Value extends string> extends FieldProps {
   readonly value: Value;
-  readonly options: readonly Option<Value>[];
+  readonly options: readonly SelectOption<Value>[];
   readonly onChange: (value: Value) => void;
   readonly disabled?: boolean;
 }

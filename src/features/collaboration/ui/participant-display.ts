@@ -1,11 +1,8 @@
 import type { CSSProperties } from "react";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import type { AccessLevel, Participant } from "#src/features/collaboration/model/messages.ts";
 
-export const accessOptions: readonly { readonly value: AccessLevel; readonly label: string }[] = [
-  { value: "look", label: "Can view" },
-  { value: "point", label: "Can point" },
-  { value: "draw", label: "Can edit" },
-];
+export const accessOptions = labeledOptions<AccessLevel>({ look: "Can view", point: "Can point", draw: "Can edit" });
 
 export function participantName({ name, number }: Pick<Participant, "name" | "number">): string {
   return name.trim() || (number === 0 ? "Host" : `Guest ${number}`);

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { useCanvas, useCanvasTools } from "#src/editor/canvas/canvas-context.ts";
+import { useBox, useCanvas, useCanvasTools } from "#src/editor/canvas/canvas-context.ts";
 import { createLaserTool } from "#src/editor/canvas/ink/laser-tool.ts";
 import { CanvasPortal } from "#src/editor/canvas/portals.tsx";
 import { useOnZoom } from "#src/editor/canvas/react-flow-viewport.ts";
@@ -96,7 +96,7 @@ function OnZoom({ listener }: { readonly listener: (zoom: number) => void }) {
 const maxOutlines = 100;
 
 function Outline({ id, name }: { readonly id: string; readonly name: string | null }) {
-  const box = useCanvas(({ boxes }) => boxes.get(id));
+  const box = useBox(id);
   const route = useCanvas(({ routes }) => routes.get(id));
   if (route !== undefined)
     return (

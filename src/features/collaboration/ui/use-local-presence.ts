@@ -16,9 +16,9 @@ export function useBroadcastPointer(presence: Presence, frame: HTMLElement): voi
       frame.addEventListener(
         type,
         ({ clientX, clientY, buttons }) => {
-          const { x, y } = view.toCanvas({ x: clientX, y: clientY });
+          const point = view.toCanvas({ x: clientX, y: clientY });
           const isLaser = buttons === 1 && session.store.getState().tool === "laser";
-          presence.report({ pointer: roundPoint({ x, y }), isLaser });
+          presence.report({ pointer: roundPoint(point), isLaser });
         },
         options,
       );

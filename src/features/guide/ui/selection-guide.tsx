@@ -1,6 +1,7 @@
 import { ChevronRight } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { Chip } from "#src/editor/widgets/chip.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import {
   type Answers,
@@ -70,10 +71,7 @@ function CriterionInput({ criterion, selectedIds, onChange }: CriterionInputProp
       <SelectField
         label={criterion.title}
         value={selectedIds[0] ?? ""}
-        options={[
-          { value: "", label: "Not answered" },
-          ...criterion.answers.map(({ id, title }) => ({ value: id, label: title })),
-        ]}
+        options={optionsById(criterion.answers, ({ title }) => title, "Not answered")}
         onChange={(value) => onChange(value === "" ? [] : [value])}
       />
     );

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldsLocked } from "#src/editor/widgets/fields/field-store.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
 import styles from "./versions.module.css";
 
 /** Makes the settings inside it read-only. Typing is blocked with an explanation, and choice controls are disabled. */
@@ -11,14 +12,14 @@ export function ReadOnlyFields({ when, children }: { readonly when: string; read
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = container.current;
+    if (element === null) return;
     // Use the native event, because React's `onBeforeInput` fires too late to block the character.
     const blockInput = (event: Event) => {
       if (event.target instanceof HTMLInputElement && event.target.type === "search") return;
       event.preventDefault();
       session.notify("info", message);
     };
-    element?.addEventListener("beforeinput", blockInput);
-    return () => element?.removeEventListener("beforeinput", blockInput);
+    return listen(element, "beforeinput", blockInput);
   }, [session, message]);
   return (
     <div ref={container} className={styles["lookedAt"]}>

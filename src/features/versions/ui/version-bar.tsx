@@ -1,17 +1,14 @@
 import { Undo2 } from "lucide-react";
 import { useStore } from "zustand";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import type { ShownSide } from "#src/features/versions/state/version-history.ts";
 import { ChangeIcon } from "./change-icon.tsx";
 import styles from "./versions.module.css";
 import { useSelectedVersion, useVersions, useVersionsContext } from "./versions-context.ts";
 
-const sides: readonly { readonly value: ShownSide; readonly label: string }[] = [
-  { value: "before", label: "Before" },
-  { value: "both", label: "Both" },
-  { value: "now", label: "Current" },
-];
+const sides = labeledOptions<ShownSide>({ before: "Before", both: "Both", now: "Current" });
 
 const changeTypes = ["new", "gone", "changed"] as const;
 const changeLabels = { new: "added", gone: "removed", changed: "changed" } as const;

@@ -5,6 +5,7 @@ import { comparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { ComparisonPage } from "./comparison-page.tsx";
@@ -83,10 +84,7 @@ function CompareWithSelect() {
   }
 
   if (others.length === 0) return null;
-  const options = [
-    { value: "", label: "Earlier versions" },
-    ...others.map(({ id, name }) => ({ value: id, label: name })),
-  ];
+  const options = optionsById(others, ({ name }) => name, "Earlier versions");
   return (
     <div className={styles["other"]}>
       <SelectField label="Compare with" value={selectedId} options={options} onChange={(id) => void select(id)} />

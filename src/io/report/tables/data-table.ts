@@ -32,13 +32,13 @@ export function factTable(label: string, facts: TableRow): readonly TableBlock[]
   );
 }
 
-type Subject<Reference> = Reference extends unknown ? Omit<Reference, "figure"> : never;
+export type MetricOwner<Reference = MetricReference> = Reference extends unknown ? Omit<Reference, "figure"> : never;
 
 /** Creates the cells for one element's metrics. In the editor, each cell opens its explanation. */
 export function metricCells<Row, Name extends string>(
   definitions: Readonly<Record<Name, DisplayMetric<Row>>>,
   row: Row,
-  subject: Subject<MetricReference>,
+  subject: MetricOwner,
 ) {
   const cell = (name: Name, overrides?: Partial<RichCell>): RichCell => ({
     text: formatMetricCompact(definitions[name], row),

@@ -1,16 +1,19 @@
+import type { ReactElement } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { appendTo } from "#src/core/util/collections.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
+import { MenuEntries } from "#src/editor/widgets/menu.tsx";
 import { categoryTitles } from "./category-titles.ts";
 
 /** Returns a menu of component types by category. Changing the type keeps the settings that the new type supports. */
-export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntry[] {
+export function KindEntries({ node }: { readonly node: DesignNode }): ReactElement {
+  const design = useDesign();
   const session = useSessionCommands();
   const byCategory = new Map<Category, MenuEntry[]>();
   for (const kind of catalog.values()) {
@@ -27,10 +30,13 @@ export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntr
     };
     appendTo(byCategory, kind.category, entry);
   }
-  return [...byCategory].map(([category, items]) => ({
-    kind: "submenu",
-    id: category,
-    label: categoryTitles[category],
-    items,
-  }));
+  const entries = [...byCategory].map(
+    ([category, items]): MenuEntry => ({
+      kind: "submenu",
+      id: category,
+      label: categoryTitles[category],
+      items,
+    }),
+  );
+  return <MenuEntries entries={entries} />;
 }

@@ -1,13 +1,13 @@
 import { type ReactNode, useMemo } from "react";
 import { type FieldStore, FieldStoreContext } from "#src/editor/widgets/fields/field-store.ts";
-import { useSessionCommands } from "../ui-store/use-session.ts";
+import { EditorContext, type OpenEditor } from "../ui-store/use-session.ts";
 
 /**
- * Connects descendant fields to the open design. Each period of focus is one undo step, and drafts are stored in the
- * session.
+ * Provides the editor, and connects descendant fields to its design. Each period of focus is one undo step, and drafts
+ * are stored in the session.
  */
-export function SessionFieldProvider({ children }: { readonly children: ReactNode }) {
-  const session = useSessionCommands();
+export function EditorProvider({ editor, children }: { readonly editor: OpenEditor; readonly children: ReactNode }) {
+  const { session } = editor;
   const memory = useMemo(
     (): FieldStore => ({
       enter: session.enterField,
@@ -25,5 +25,9 @@ export function SessionFieldProvider({ children }: { readonly children: ReactNod
     }),
     [session],
   );
-  return <FieldStoreContext value={memory}>{children}</FieldStoreContext>;
+  return (
+    <EditorContext value={editor}>
+      <FieldStoreContext value={memory}>{children}</FieldStoreContext>
+    </EditorContext>
+  );
 }
