@@ -13,7 +13,7 @@ export interface Placements {
 
 /** Applies positions and sizes without validating them. Unchanged items keep their object identity. */
 export function withPlacements(design: Design, { positions, sizes }: Placements): Design {
-  const place = <Item extends DesignNode | Annotation>(item: Item, id: string): Item => {
+  const move = <Item extends DesignNode | Annotation>(item: Item, id: string): Item => {
     const [position, size] = [positions.get(id), sizes?.get(id)];
     if (!position && !size) return item;
     const moved: Item = {
@@ -23,7 +23,7 @@ export function withPlacements(design: Design, { positions, sizes }: Placements)
     };
     return sameJson(moved, item) ? item : moved;
   };
-  return { ...design, nodes: mapRecords(design.nodes, place), annotations: mapRecords(design.annotations, place) };
+  return { ...design, nodes: mapRecords(design.nodes, move), annotations: mapRecords(design.annotations, move) };
 }
 
 /** Returns the positions and sizes that differ between two versions of a design. */
