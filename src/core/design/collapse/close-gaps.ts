@@ -4,11 +4,11 @@ import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import { bottomRightOf, zeroPoint } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
+import { lengthKeys } from "../geometry/box-sides.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { rowGap } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
 import { anchorIdOf, canvasItems } from "../queries.ts";
-import { lengthKeys } from "./keep-gaps.ts";
 
 type Interval = readonly [start: number, end: number];
 

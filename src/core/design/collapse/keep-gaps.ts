@@ -1,6 +1,6 @@
 import { ascending } from "#src/core/util/collections.ts";
 import type { Box } from "../geometry/box.ts";
-import type { Axis } from "../geometry/box-sides.ts";
+import { type Axis, lengthKeys } from "../geometry/box-sides.ts";
 
 /** An item's extent on one axis: `before` and `after` are the distances from its center to its edges. */
 export interface Span {
@@ -22,8 +22,6 @@ export interface AxisItem {
 /** Items that are closer than this on the other axis are in each other's way. */
 const nearDistance = 20;
 const tolerance = 1e-6;
-
-export const lengthKeys = { x: "width", y: "height" } as const;
 
 /** Returns the span of `bounds` around the center of `box`. Whole coordinates give whole results. */
 export function spanOf(axis: Axis, box: Box, bounds: Box): Span {

@@ -2,8 +2,9 @@ import { ascending } from "#src/core/util/collections.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import { centerOf } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
+import { lengthKeys } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
-import { type AxisItem, keepGaps, lengthKeys, spanOf } from "./keep-gaps.ts";
+import { type AxisItem, keepGaps, spanOf } from "./keep-gaps.ts";
 
 /** An item directly inside a group or at the top level. */
 export interface LevelItem {

@@ -1,6 +1,5 @@
 import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { lengthKeys } from "../collapse/keep-gaps.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Design, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
@@ -8,6 +7,7 @@ import { ValidationErrorList } from "../file/validation-error.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
+import { lengthKeys } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";

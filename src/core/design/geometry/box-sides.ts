@@ -12,6 +12,8 @@ export interface Span {
 
 export type Axis = "x" | "y";
 
+export const lengthKeys = { x: "width", y: "height" } as const;
+
 /** An index of box sides sorted along one axis, for finding the boxes near a coordinate without a full scan. */
 export interface BoxSides {
   /** Returns the interval within `within` where a segment at `at` can move while staying `margin` away from any box. */
