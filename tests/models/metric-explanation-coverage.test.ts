@@ -63,6 +63,7 @@ const nonMetrics = {
   "data.growth.horizonDays": "set in the requirements, or one year by default",
   "data.growth.growthPerYear": "set in the requirements",
   "data.growth.stores[].retentionDays": "set in the requirements or the data store's settings",
+  "verdict.overloadTimeout.ms": "set on the connection",
 } as const satisfies Partial<Record<MetricPath, string>>;
 const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));
 
