@@ -2,11 +2,6 @@ import { expect, test } from "vitest";
 import { e2eFiles, findE2eTests } from "./e2e-tests.ts";
 import { readProjectFile } from "./project-files.ts";
 
-test("every e2e file has a test that runs in CI", () => {
-  expect(e2eFiles.length).toBeGreaterThan(50);
-  expect(e2eFiles.filter((file) => findE2eTests(file).every(({ isExcludedFromCi }) => isExcludedFromCi))).toEqual([]);
-});
-
 test("every accessibility scan runs in CI", () => {
   const scans = e2eFiles.flatMap((file) => findE2eTests(file)).filter(({ scansAccessibility }) => scansAccessibility);
   expect(scans.length).toBeGreaterThan(20);

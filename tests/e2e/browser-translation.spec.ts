@@ -27,7 +27,7 @@ test("browser translation leaves metrics correct and breaks no pane", { tag: "@p
 test.describe("a pane that throws while rendering", () => {
   test.use({ expectedFaults: /removeChild|not a child of this node/ });
 
-  test("recovers automatically on the next update", async ({ page }) => {
+  test("recovers automatically on the next update", { tag: "@prove" }, async ({ page }) => {
     await openTemplate(page);
     // Emulates a browser extension that removed the DOM node that the next tab replaces.
     await page.locator("[data-region=pane]").evaluate((pane) => {

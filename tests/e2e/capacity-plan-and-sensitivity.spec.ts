@@ -4,7 +4,9 @@ import { componentNode, loadSlider, openTemplate, utilization } from "./support/
 import { expect, test } from "./support/test.ts";
 import { openQuestion, whatIfPanel } from "./support/what-if.ts";
 
-test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
+test("a capacity plan explains each instance count and applies in one undo step", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openTemplate(page);
   // A plan never changes the shard count, so give the database enough shards for 3× peak load.
   await componentNode(page, "Links DB").click();

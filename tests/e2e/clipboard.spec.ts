@@ -17,9 +17,9 @@ async function expectInView(page: Page, locator: Locator): Promise<void> {
   }).toPass();
 }
 
-test("a pasted design fills an empty design, or adds its components to the visible area of another", async ({
-  page,
-}) => {
+test("a pasted design fills an empty design, or adds its components to the visible area of another", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openTemplate(page);
   const file = await captureDownload(page, () => page.keyboard.press("Control+Shift+S"));
   const text = file.bytes.toString("utf8");

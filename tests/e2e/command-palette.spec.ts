@@ -2,7 +2,7 @@ import { addComponent, boxOf, componentNodes, connections, openEmptyDesign } fro
 import { componentNode, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the command palette adds components and explains unavailable commands", async ({ page }) => {
+test("the command palette adds components and explains unavailable commands", { tag: "@prove" }, async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("an unavailable command shows the reason and runs nothing else", async () => {

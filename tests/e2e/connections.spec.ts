@@ -88,7 +88,7 @@ test("a connection can be reversed and rerouted", { tag: "@prove" }, async ({ pa
   });
 });
 
-test("a connection's label and end can be moved by mouse and by keyboard", async ({ page }) => {
+test("a connection's label and end can be moved by mouse and by keyboard", { tag: "@prove" }, async ({ page }) => {
   const edge = await drawPair(page);
   const middle = await pointOn(edge);
   await page.mouse.dblclick(middle.x, middle.y);

@@ -37,7 +37,7 @@ test("a diagram that is pasted as text copies back as text that pastes the same"
   expect((await copySelection(page)).plain).toBe(copied.plain);
 });
 
-test("pasted text becomes a note or a diagram", async ({ page }) => {
+test("pasted text becomes a note or a diagram", { tag: "@prove" }, async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("text syntax can be converted to a note", async () => {

@@ -113,7 +113,7 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await expect(connections(page)).toHaveCount(2);
 });
 
-test("dragging a component into or out of a container is one undo step", async ({ page }) => {
+test("dragging a component into or out of a container is one undo step", { tag: "@prove" }, async ({ page }) => {
   await openEmptyDesign(page);
   await paletteButton(page, "More components").click();
   await paletteButton(page, "Region").click();

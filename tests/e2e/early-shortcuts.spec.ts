@@ -25,7 +25,7 @@ test("the template search shortcut works as soon as the field renders", { tag: "
   await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeFocused();
 });
 
-test("canvas shortcuts work as soon as the editor renders", async ({ page }) => {
+test("canvas shortcuts work as soon as the editor renders", { tag: "@prove" }, async ({ page }) => {
   await pressOnRender(page, "[data-region=canvas]", "/");
   await page.goto("/");
   await page.getByRole("button", { name: /^Blank canvas/ }).click();

@@ -7,7 +7,9 @@ import { expect, test } from "./support/test.ts";
 const trafficGroup = (page: Page) =>
   page.locator("details", { has: page.locator("summary", { hasText: /^Traffic$/ }) });
 
-test("setting a requirement adds estimates with formulas, and undo removes them", async ({ page }) => {
+test("setting a requirement adds estimates with formulas, and undo removes them", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openTemplate(page, "Chat application");
   await openSection(page, "Capacity estimate");
   await expect(page.getByText(/at peak, 438.TB stored/)).toBeVisible();

@@ -155,7 +155,7 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
   });
 });
 
-test("Share exports the open sequence as an image and as Mermaid", async ({ page }) => {
+test("Share exports the open sequence as an image and as Mermaid", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page, title);
   await openJourney(page, "Read a record");
   await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
@@ -173,7 +173,7 @@ test("Share exports the open sequence as an image and as Mermaid", async ({ page
   expect(file.bytes.toString()).toContain("sequenceDiagram");
 });
 
-test("Selection only limits a PNG, an SVG, and a PDF to the selected items", async ({ page }) => {
+test("Selection only limits a PNG, an SVG, and a PDF to the selected items", { tag: "@prove" }, async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await openTemplate(page, title);
   await componentNode(page, "Read balancer").click();

@@ -176,7 +176,9 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
   });
 });
 
-test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", async ({ page }) => {
+test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });

@@ -4,7 +4,9 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("Ctrl+G, Enter reuses the last container type and starts renaming the container", async ({ page }) => {
+test("Ctrl+G, Enter reuses the last container type and starts renaming the container", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web->api");

@@ -1,9 +1,9 @@
 import { componentNode, designName, openTemplate, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", async ({
-  page,
-}) => {
+test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });

@@ -51,7 +51,7 @@ async function expectCenteredAt(locator: Locator, x: number, y: number): Promise
   expect(Math.abs(box.y + box.height / 2 - y)).toBeLessThan(10);
 }
 
-test("pasted and dropped images survive a resize and a reload", async ({ page }) => {
+test("pasted and dropped images survive a resize and a reload", { tag: "@prove" }, async ({ page }) => {
   const requested: string[] = [];
   page.on("request", (request) => requested.push(new URL(request.url()).pathname));
   await openEmptyDesign(page);

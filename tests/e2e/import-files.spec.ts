@@ -43,7 +43,7 @@ test("a dropped file and its exported PNG open as new designs without replacing 
   await expect(page.getByRole("link", { name: "Open From a file" })).toHaveCount(2);
 });
 
-test("a dropped file reports errors or import notes", async ({ page }) => {
+test("a dropped file reports errors or import notes", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
 
   await test.step("an invalid file shows the error location and stores nothing", async () => {

@@ -74,7 +74,7 @@ test.describe("on a first visit", () => {
   });
 });
 
-test("traces update the open design in one undo step", async ({ page }) => {
+test("traces update the open design in one undo step", { tag: "@prove" }, async ({ page }) => {
   await importCompose(page);
   const before = await onlyDesign(page);
   await dropFile(page, "traces.json", traces);
@@ -288,7 +288,7 @@ test("a load test result calibrates a design in one undo step", async ({ page })
   });
 });
 
-test("a diagram without lines gives the next step after a rate", async ({ page }) => {
+test("a diagram without lines gives the next step after a rate", { tag: "@prove" }, async ({ page }) => {
   await openHome(page);
   await dropFile(page, "boxes.mmd", "flowchart LR\n  Users\n  API\n");
   await expect(preview(page)).toContainText("Enter a rate");

@@ -229,7 +229,7 @@ test("Alt+arrow keys follow connections between components, and focus is visible
   await expectVisibleFocus(componentNode(page, "Users"));
 });
 
-test("regions and tooltips are reachable by keyboard", async ({ page }) => {
+test("regions and tooltips are reachable by keyboard", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page);
 
   await test.step("F6 cycles through the regions, and the palette is one tab stop", async () => {

@@ -102,7 +102,9 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
   return zoomOf(page);
 }
 
-test("categories differ in shape, and text is legible and not truncated at any zoom", async ({ page }) => {
+test("categories differ in shape, and text is legible and not truncated at any zoom", { tag: "@prove" }, async ({
+  page,
+}) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   // At this size, the fitted cards still have their icons.

@@ -53,7 +53,9 @@ async function checkShareLink(page: Page, width: number, height: number) {
   await expect(page.getByText(/^The peak request rate/)).toBeVisible();
 }
 
-test("a share link on a phone shows four tiles and a legible diagram", ({ page }) => checkShareLink(page, 390, 844));
+test("a share link on a phone shows four tiles and a legible diagram", { tag: "@prove" }, ({ page }) =>
+  checkShareLink(page, 390, 844),
+);
 
 test("a share link works on a small phone", { tag: "@prove" }, ({ page }) => checkShareLink(page, 360, 640));
 

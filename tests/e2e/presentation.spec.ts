@@ -5,7 +5,9 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("presentation mode steps through slides, and Escape returns to the editor", async ({ page }) => {
+test("presentation mode steps through slides, and Escape returns to the editor", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openTemplate(page, "URL shortener");
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: "Present" }).click();

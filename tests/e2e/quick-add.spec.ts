@@ -116,7 +116,9 @@ test("text on the canvas survives Escape and a reload, and one undo removes it",
   await expect(text).toHaveCount(0);
 });
 
-test("quick add retains its text through Escape and a reload, and Up recalls earlier entries", async ({ page }) => {
+test("quick add retains its text through Escape and a reload, and Up recalls earlier entries", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api");
   await page.keyboard.press("Enter");
@@ -202,7 +204,9 @@ test("with single-key shortcuts off, any character starts quick add, and Shift+E
   await expect(undo(page)).toHaveAccessibleName("Undo: Change Video store to Object storage");
 });
 
-test("a journey block takes several lines, and is rejected if it never reaches a caller", async ({ page }) => {
+test("a journey block takes several lines, and is rejected if it never reaches a caller", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await quickAddField(page).fill("journey Checkout: writes 60/s { app -> api; cart -> pg }");
   await page.keyboard.press("Enter");
@@ -219,7 +223,7 @@ test("a journey block takes several lines, and is rejected if it never reaches a
   await expect(quickAddField(page)).toHaveValue("journey Checkout: writes 60/s { App -> ");
 });
 
-test("long text scrolls together with its highlights", async ({ page }) => {
+test("long text scrolls together with its highlights", { tag: "@prove" }, async ({ page }) => {
   await openEmptyDesign(page);
   await quickAddField(page).fill("web -> api\n".repeat(20));
   await page.keyboard.type("api -> pg");

@@ -21,7 +21,9 @@ for (const pointer of ["mouse", "finger"] as const) {
   test.describe(`with a ${pointer}`, () => {
     test.use(pointer === "finger" ? { hasTouch: true, isMobile: true } : {});
 
-    test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
+    test(`no control is covered or clipped at any viewport size with a ${pointer}`, { tag: "@prove" }, async ({
+      page,
+    }) => {
       await openTemplate(page);
       await renameDesign(page, "A design name that is much too long for the top bar of a laptop");
       await runCommand(page, "Analysis pane");

@@ -4,7 +4,9 @@ import { componentNode, loadSlider, openTemplate, runCommand, utilization } from
 import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the inspector fills the pane, leads with the fix, and returns to the analysis", async ({ page }) => {
+test("the inspector fills the pane, leads with the fix, and returns to the analysis", { tag: "@prove" }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openEmptyDesign(page);
   await quickAdd(page, "users reads 3600/s -> api x2 -> database");

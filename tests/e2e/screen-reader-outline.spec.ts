@@ -32,9 +32,9 @@ const threeTiers = [
   "PostgreSQL, relational database",
 ];
 
-test("the screen reader list follows a three-tier design as it is typed, renamed, given a rate, and grouped", async ({
-  page,
-}) => {
+test("the screen reader list follows a three-tier design as it is typed, renamed, given a rate, and grouped", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openEmptyDesign(page);
   await draw(page, "web->api->pg");
   await expectOutline(page, threeTiers);

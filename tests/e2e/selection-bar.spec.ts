@@ -7,7 +7,7 @@ import { expect, test } from "./support/test.ts";
 // The selection toolbar has a component's settings only if the analysis pane is closed, as it is in a design without traffic.
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
+test("the selection toolbar offers common actions and covers no component", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page);
   const api = componentNode(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/utilization/);
@@ -86,7 +86,9 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   );
 });
 
-test("drawn shapes connect from inside their border, take a style, and move along an axis", async ({ page }) => {
+test("drawn shapes connect from inside their border, take a style, and move along an axis", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await drawBox(page, "Component", { x: 200, y: 200 }, { x: 360, y: 440 }, "Edge");
   await drawBox(page, "Diamond", { x: 600, y: 360 }, { x: 760, y: 520 }, "Valid");

@@ -32,7 +32,7 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
 
 const payment = "Order service to Payment service";
 
-test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
+test("makes two calls parallel and undoes it by keyboard", { tag: "@prove" }, async ({ page }) => {
   await openCheckout(page);
   await press(page, "Tab", "Shift+S");
   await expect(call(page, /^Step 1\b/)).toBeFocused();
@@ -54,7 +54,7 @@ test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
   await expect(journeyRow(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
 });
 
-test("creates a call's target in one undo step, and shrinks to fit it", async ({ page }) => {
+test("creates a call's target in one undo step, and shrinks to fit it", { tag: "@prove" }, async ({ page }) => {
   await openCheckout(page);
   await page.getByRole("radio", { name: "Sequence" }).click();
   await call(page, payment).press("a");

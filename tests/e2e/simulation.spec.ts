@@ -22,7 +22,7 @@ async function simulate(page: Page): Promise<void> {
   await expect(successChart(page)).toContainText(/req\/s, [\d,]+ offered/u, longTimeout);
 }
 
-test("a run at max speed ends with a summary and request traces", async ({ page }) => {
+test("a run at max speed ends with a summary and request traces", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page, template);
   await runCommand(page, "Simulate at max speed");
   await expect(player(page).getByRole("status")).toContainText("Simulation finished", longTimeout);

@@ -41,7 +41,9 @@ test("the next component is placed below if the diagram already fills the tablet
   expect(replica.y).toBeGreaterThan(database.y + database.height);
 });
 
-test("touch input can drag in a component, show its metrics, and open an analysis tab", async ({ page }) => {
+test("touch input can drag in a component, show its metrics, and open an analysis tab", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openTemplate(page);
   const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
   const from = await boxOf(service);
@@ -110,7 +112,7 @@ test("a long press on a component opens its menu", { tag: "@prove" }, async ({ p
   await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
 });
 
-test("a finger scrolls the list of all components, and drags one out sideways", async ({ page }) => {
+test("a finger scrolls the list of all components, and drags one out sideways", { tag: "@prove" }, async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 700 });
   await openEmptyDesign(page);
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();

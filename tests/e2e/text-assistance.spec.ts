@@ -11,7 +11,9 @@ async function pasteIntoQuickAdd(page: Page, text: string): Promise<void> {
   await pasteText(page, text);
 }
 
-test("lines pasted into quick add open in the text pane, where Tab completes and Enter doesn't", async ({ page }) => {
+test("lines pasted into quick add open in the text pane, where Tab completes and Enter doesn't", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openEmptyDesign(page);
   await pasteIntoQuickAdd(page, "```\nweb->api x2\napi->orders db\n```");
   await expect(componentNodes(page)).toHaveCount(3);

@@ -105,7 +105,9 @@ test("the text editor continues lists and makes text bold", { tag: "@prove" }, a
   await expect(words.last()).toHaveCSS("font-weight", "600");
 });
 
-test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
+test("a number applies as it's typed, and invalid input stays in its field after a reload", { tag: "@prove" }, async ({
+  page,
+}) => {
   await selectComponent(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
   await openSection(page, "Capacity estimate");

@@ -18,7 +18,9 @@ const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.pl
 
 const region = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
-test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", async ({ page }) => {
+test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openHome(page);
   await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
   await expect(designName(page)).toHaveValue(/Hachyderm/);

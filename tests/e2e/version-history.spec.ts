@@ -53,7 +53,9 @@ test("an emptied design can be restored from version history after a reload, wit
   await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
-test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
+test("versions can be opened, browsed, compared, named, and restored by keyboard", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
@@ -179,7 +181,7 @@ async function corruptSnapshot(page: Page, revision: number): Promise<void> {
   );
 }
 
-test("a comparison with large differences fits the pane", async ({ page }) => {
+test("a comparison with large differences fits the pane", { tag: "@prove" }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openTemplate(page);
   await componentNode(page, "Link cache").click();

@@ -47,7 +47,7 @@ async function expectMainUnchanged(page: Page): Promise<View | undefined> {
   return stored.views[0];
 }
 
-test("drawing in a view leaves the main diagram's geometry unchanged", async ({ page }) => {
+test("drawing in a view leaves the main diagram's geometry unchanged", { tag: "@prove" }, async ({ page }) => {
   test.slow();
   await openView(page);
   const orders = componentNode(page, "Orders");

@@ -165,7 +165,7 @@ test("a what-if view shows its answer whenever its tab is open", { tag: "@prove"
   await expect(cart).not.toContainText("Down");
 });
 
-test("similar components collapse into one card as one undo step", async ({ page }) => {
+test("similar components collapse into one card as one undo step", { tag: "@prove" }, async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, ["mail", "audit", "billing"].map((name) => `kafka ~> ${name} worker -> postgres`).join("\n"));
   await expect(componentNodes(page)).toHaveCount(5);

@@ -63,7 +63,9 @@ async function callTool(name: string, args: Record<string, unknown>): Promise<vo
   expect(result).not.toMatchObject({ isError: true });
 }
 
-test("shows an MCP edit to a design file within two seconds, and saves edits back", async ({ page }) => {
+test("shows an MCP edit to a design file within two seconds, and saves edits back", { tag: "@prove" }, async ({
+  page,
+}) => {
   const file = "shop.plimsoll.json";
   const nodes = [{ id: "api", kind: "service", name: "API" }];
   const original = JSON.stringify({ format: "plimsoll", version: 1, name: "Shop", nodes });

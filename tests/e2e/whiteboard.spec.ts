@@ -43,9 +43,9 @@ async function expectExports(page: Page, words: readonly string[]): Promise<stri
   return svg;
 }
 
-test("a whiteboard with text, colored groups, steps, and a table can be drawn by mouse and exported", async ({
-  page,
-}) => {
+test("a whiteboard with text, colored groups, steps, and a table can be drawn by mouse and exported", {
+  tag: "@prove",
+}, async ({ page }) => {
   test.slow();
   await openEmptyDesign(page);
   const card = (name: string) => componentNode(page, name);

@@ -5,7 +5,9 @@ import { openOutages } from "./support/what-if.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("spreads a design over three zones and shows a zone outage in five actions", async ({ page }) => {
+test("spreads a design over three zones and shows a zone outage in five actions", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
