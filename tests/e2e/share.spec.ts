@@ -196,7 +196,7 @@ test("the shortcuts dialog links to the manual, and manual pages link to each ot
   await expect(page.getByRole("cell", { name: "Excalidraw", exact: true })).toBeVisible();
   await expect(page.getByRole("main")).not.toContainText(/<!--|\]\(/);
   await page.getByRole("link", { name: "Plimsoll at the link's URL" }).click();
-  await expect(page).toHaveTitle("Deployment – Plimsoll");
+  await expect(page).toHaveTitle("Self-hosting – Plimsoll");
   await expectAccessible(page, "a manual page");
   await page.goto("/#/manual/nothing");
   await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();
