@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { callRates } from "#tests/support/call-rates.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { withWording } from "../with-wording.ts";
 import { writeTextSyntax } from "./write-text-syntax.ts";
 
 function arrivals(text: string): Record<string, number> {
@@ -47,4 +50,33 @@ it.each([
 ])("counts the calls of a block with lines through a gateway to %s and %s", (first, second, expected) => {
   const text = `journey View: reads 100/s {\napp -> lb -> gateway -> ${first}\napp -> lb -> gateway -> ${second}\n}`;
   expect(arrivals(text)).toMatchObject(expected);
+});
+
+const court = [
+  "attorneys 400/s -> lb -> gateway -> filing service",
+  "public 3000/s -> lb",
+  "gateway -> docket service",
+  "gateway -> calendar service",
+];
+
+it("keeps a client on its path if later lines add services that another client can use", () => {
+  expect(arrivals(court.join("\n"))).toMatchObject({ "filing-service": 1400, "docket-service": 1000 });
+  const typed = court.reduce(
+    (design, line) => withWording(design, applyTextSyntax(line, { design }).design, line),
+    emptyDesign(),
+  );
+  expect(callRates(typed)).toEqual(callRates(sketchFrom(court.join("\n"))));
+});
+
+it.each([
+  ["a 100/s -> lb -> api 1\nb 50/s -> lb\nlb -> api 2", { "api-2": 75 }],
+  ["a 100/s -> lb -> api\nb 50/s -> lb\nlb -> canary 10%", { canary: 15 }],
+  ["a 100/s -> gateway -> menu\ngateway -> orders\nb 50/s -> gateway", { orders: 75 }],
+])("shares the later target of %j", (text, expected) => {
+  expect(arrivals(text)).toMatchObject(expected);
+});
+
+it("keeps a path open if the other client's traffic suggests that its service only writes", () => {
+  const text = "a 100/s -> gateway -> checkout service -> postgres\nb 1000/s -> gateway\ngateway -> search service";
+  expect(arrivals(text)).toMatchObject({ "checkout-service": 200, "search-service": 900 });
 });

@@ -1,12 +1,14 @@
-import type { DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { edgesOffPath } from "#src/core/inference/rules/client-paths.ts";
+import { edgesOffPath, routesOffPath } from "#src/core/inference/rules/client-paths.ts";
 import { createSketch, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { appendTo, getOrCreate, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
+import { NodeNameIndex } from "./node-name-index.ts";
+import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedArrow, ParsedText } from "./parsed-text.ts";
 
 /** A connection in the text. `clients` has the clients that its line starts at. */
@@ -20,12 +22,15 @@ interface Link {
 
 /**
  * The line `couriers 90/s -> gateway -> scans` is the path of the couriers. Where it leaves the traffic of earlier lines,
- * or of the design, the couriers skip the earlier connections, and the earlier clients skip the new ones.
+ * or of the design, the couriers skip the earlier connections, and the earlier clients skip the new ones. A
+ * service that a later line adds to the gateway is for the clients that have no path there, if there are any.
  */
 export function routeChains(parsed: ParsedText, ids: readonly string[], draft: Draft): void {
   const clients = new Set([...draft.journeys.values()].map(({ source }) => source));
   const links = clients.size < 2 ? [] : linksOf(parsed, ids, clients);
-  if (links.every((link) => link.clients.length === 0)) return;
+  const paths = [...(links.length === 0 ? [] : storedLinks(draft.before, clients)), ...links];
+  if (paths.every((link) => link.clients.length === 0)) return;
+  const pathsAt = groupBy(paths, ({ caller }) => caller);
   const inferred = inferTraffic(draft.design);
   const { nodes } = createSketch(inferred, [...inferred.journeys.values()], { keepsGuesses: true });
   const mentions = groupBy(links, ({ caller, target }) => `${caller} ${target}`);
@@ -40,14 +45,24 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
   const steps = keyBy(links, (link) => `${link.caller} ${link.at}`);
   for (const { clients: own, caller: callerId, at } of steps.values()) {
     const caller = nodes.get(callerId);
-    if (caller === undefined || own.length === 0) continue;
+    if (caller === undefined) continue;
     const isEarlier = (edge: SketchEdge): boolean => addedAt(edge) < at;
     const path = caller.outgoing.filter((edge) => mentionsOf(edge).some((link) => link.at === at));
-    const { skipped, exclusive } = edgesOffPath(caller, path, caller.outgoing.filter(isEarlier));
+    const added = own.length === 0 ? routesOffPath(caller, path).filter((edge) => !isEarlier(edge)) : [];
+    const { skipped, exclusive } = edgesOffPath(
+      caller,
+      own.length === 0 ? [] : path,
+      caller.outgoing.filter(isEarlier),
+    );
     const callersOf = ({ incoming }: SketchNode): SketchNode[] =>
       incoming.filter(isEarlier).map(({ source }) => source);
-    const upstream = skipped.length + exclusive.length === 0 ? [] : [...reachableFrom([caller], callersOf)];
+    const upstream =
+      added.length + skipped.length + exclusive.length === 0 ? [] : [...reachableFrom([caller], callersOf)];
     const others = upstream.map(({ record }) => record.id).filter((id) => clients.has(id) && !own.includes(id));
+    const hasPath = (id: string): boolean =>
+      pathsAt.get(callerId)?.some((link) => link.at < at && link.clients.includes(id)) === true;
+    if (!others.every(hasPath))
+      for (const edge of added) for (const id of others.filter(hasPath)) skippersOf(edge).add(id);
     for (const client of own) {
       const isFirst = !earlierClients.has(client) && !visits.has(`${client} ${callerId}`);
       visits.add(`${client} ${callerId}`);
@@ -79,6 +94,14 @@ function withoutClients(edge: DesignEdge, clients: ReadonlySet<string>, journeys
   // Inference reads only the zeros, and guesses the other counts again.
   const counts = journeys.map(({ id, source }) => [id, clients.has(source) ? 0 : 1] as const);
   return { ...withCalls(counts), guessed: { ...guessed, calls: "path" } };
+}
+
+/** Quick add gets one line at a time, so the earlier chains are only in the design's wording. */
+function storedLinks({ text, nodes }: Design, clients: ReadonlySet<string>): readonly Link[] {
+  const parsed = parseTextSyntax(text?.lines?.join("\n") ?? "");
+  const index = new NodeNameIndex(nodes.values(), new Set());
+  const ids = parsed.nodes.map(({ name }) => index.findAnywhere(name)?.id ?? "");
+  return linksOf(parsed, ids, clients).map((link) => ({ ...link, at: -1 }));
 }
 
 function linksOf({ arrows }: ParsedText, ids: readonly string[], clients: ReadonlySet<string>): readonly Link[] {

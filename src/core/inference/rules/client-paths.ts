@@ -1,10 +1,11 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
-import { forwards, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import { excluding, groupBy, unique } from "#src/core/util/collections.ts";
+import { forwards, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { baseName } from "../tokens.ts";
 import { carries, type Flow, isOrdinaryCall, isOverhead, limitToJourneys } from "./node-traffic.ts";
-import { isAdmissionCall, routedTargets } from "./weighted-calls.ts";
+import { leadsToBackend } from "./routing.ts";
+import { hasUserShare, isAdmissionCall, routedTargets } from "./weighted-calls.ts";
 
 /**
  * Compares a client's typed path with a caller's earlier connections. Returns the earlier ones that the client skips,
@@ -30,6 +31,12 @@ export function edgesOffPath(
     (edge) => isBranch(edge) && isApart(edge, own) && !(needsStore && takesQueries(edge.target)),
   );
   return { skipped, exclusive };
+}
+
+/** Returns the added connections that give a router another service to pick, and not a copy or a side call. */
+export function routesOffPath(router: SketchNode, added: readonly SketchEdge[]): readonly SketchEdge[] {
+  const { skipped } = edgesOffPath(router, excluding(router.outgoing, added), added);
+  return skipped.filter((edge) => forwards(router) && leadsToBackend(edge) && isSync(edge) && !hasUserShare(edge));
 }
 
 function groupsAsCopies(first: SketchNode, second: SketchNode): boolean {

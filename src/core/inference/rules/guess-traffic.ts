@@ -85,6 +85,8 @@ export function guessTraffic(
     const visit = createVisit(node, [...arrived.flows], arrived);
     // Keywords assign a connection's journeys all at once, so one group would erase those of another.
     for (const path of hasKeywords(visit) ? [visit] : paths) guessCalls(path);
+    // A later group's guess can close the only connection of an earlier group.
+    for (const path of paths.slice(0, -1)) reopenDeadEnds(path);
     // By default, a dead-letter queue gets only failed messages, which would override an explicit percentage.
     for (const edge of node.kind === "queue" ? [] : node.outgoing)
       if (edge.target.kind === "dead-letter-queue" && hasExplicitShare(edge))
