@@ -8,7 +8,7 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { EdgeRule } from "./rule-ids.ts";
 import { type Tokens, tokenize, withoutPaths } from "./tokens.ts";
 
@@ -26,6 +26,8 @@ export interface SketchNode {
   /** True if the type was inferred from the node's connections instead of its name. */
   isTypedByPosition: boolean;
   readonly hasJourney: boolean;
+  /** The total rate of the journeys that start here. */
+  readonly ratePerSecond: number;
   /** ID of the region that contains the node. */
   readonly region: string | null;
   /** The calls that routes list for the node, by journey ID. */
@@ -55,7 +57,7 @@ export function createSketch(
   journeys: readonly Journey[],
   { keepsGuesses = false } = {},
 ): Sketch {
-  const sources = new Set(journeys.map(({ source }) => source));
+  const sources = groupBy(journeys, ({ source }) => source);
   const sketchNodes = new Map<string, SketchNode>();
   for (const record of nodes.values()) {
     if (isShape(record)) continue;
@@ -66,6 +68,7 @@ export function createSketch(
       role: roleOf(record.kind),
       isTypedByPosition: false,
       hasJourney: sources.has(record.id),
+      ratePerSecond: sumBy(sources.get(record.id) ?? [], ({ ratePerSecond = 0 }) => ratePerSecond),
       region: regionOf(nodes, record),
       listed: new Map(),
       outgoing: [],

@@ -46,7 +46,7 @@ function nodeHint({ record, values, label, reason }: Guess, own: readonly NodeMe
   // An explicit hit rate would also cover an origin that's guessed to bypass the cache.
   if (hitRatio && callsAt(design, "source", record).every((edge) => guessedValues(edge)["condition"] !== "always"))
     return [{ offset, text: ` ${formatPercent(Number(hitRatio))} hit rate`, reason }];
-  // A client is obvious from its rate, and an explicit worker would lose its guessed speed.
+  // A client is obvious from its rate, and a worker from its name or its queue.
   if (!kind || kind === "client" || kind === "worker" || mention.typeText) return [];
   // A service that makes calls is obvious too. One that makes none could as well be a database.
   if (kind === "service" && callsAt(design, "source", record).length > 0) return [];

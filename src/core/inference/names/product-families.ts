@@ -1,4 +1,4 @@
-import { hasAny, tokenize } from "../tokens.ts";
+import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 
 const redis = "redis valkey keydb dragonfly dragonflydb garnet";
 const mysql = "mysql mariadb percona galera";
@@ -13,6 +13,14 @@ export const productFamilies = {
   distributed: `${shardedMysql} ${distributedSql} citus cosmos firestore`,
   vector: "pinecone milvus qdrant weaviate chroma chromadb faiss pgvector",
 } as const;
+
+/** Vendors that do the same job, so that a message or a payment goes to only one of them. */
+export const interchangeableVendors: readonly Tokens[] = [
+  "twilio vonage nexmo messagebird plivo sinch telnyx infobip",
+  "ses sendgrid mailgun postmark mandrill sparkpost mailjet resend",
+  "apns apn fcm firebase",
+  "stripe adyen paypal braintree worldpay",
+].map((names) => tokenize(names));
 
 export function mentionsRedis(text: string): boolean {
   return hasAny(tokenize(text), tokenize(redis));

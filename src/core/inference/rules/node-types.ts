@@ -18,6 +18,7 @@ import { isAuthorizer, isFeed, isProduct, servesRequests } from "./serving-nodes
 import { serviceName } from "./target-groups.ts";
 
 const unknown = "undecided";
+const pluralName = /[^su]s$/;
 
 /**
  * Guesses each node's type from its name, and identifies clients. Runs before reply detection, which depends on these
@@ -30,7 +31,8 @@ export function guessTypesByName(sketch: Sketch): void {
     if (!setType(node, namedKind(node.record) ?? routedKind(node) ?? unknown, false)) setType(node, "service");
   }
   for (const node of guessable) {
-    if (node.hasJourney && sendsOnly(node)) setType(node, "client", node.kind !== "client");
+    if (isScheduledJob(node)) setType(node, "task-scheduler");
+    else if (node.hasJourney && sendsOnly(node)) setType(node, "client", node.kind !== "client");
     else if (servesRequests(node)) setType(node, "service");
     else if (isDatabase(node)) setType(node, "relational-database");
     else if (isCacheProxy(node)) setType(node, "shard-router");
@@ -94,6 +96,13 @@ function setType(node: SketchNode, kind: string, isByPosition = true): boolean {
   return true;
 }
 
+/** Clients go through a service. One sender that queries a data store at most once a minute is a job. */
+function isScheduledJob({ kind, record, ratePerSecond, incoming, outgoing }: SketchNode): boolean {
+  const isRare = ratePerSecond > 0 && ratePerSecond <= 1 / 60;
+  const isOneSender = kind === unknown && incoming.length === 0 && !pluralName.test(record.name ?? "");
+  return isRare && isOneSender && outgoing.some(({ target }) => isStore(target));
+}
+
 /**
  * Returns true if a node with a request rate is a client: a third party, or a plural such as "gateways". A node such as
  * "API" or "Kafka" is the design's entry point instead.
@@ -108,7 +117,7 @@ function sendsOnly(node: SketchNode): boolean {
     node.kind === "service" &&
     node.outgoing.length > 0 &&
     node.outgoing.every(({ target }) => /^(?:api-gateway|load-balancer|cdn)$/.test(target.kind));
-  return (isInFront || /[^su]s$/.test(node.record.name ?? "")) && node.kind !== "task-scheduler" && !isProduct(node);
+  return (isInFront || pluralName.test(node.record.name ?? "")) && node.kind !== "task-scheduler" && !isProduct(node);
 }
 
 /** A "read DB" that a consumer fills isn't a replica, and Citus or Vitess with no shards behind it isn't a router. */
@@ -129,7 +138,8 @@ const internal = tokenize("internal backend our core read write query public pri
 function isExternalApi(node: SketchNode): boolean {
   const { kind, role, name, record, incoming, outgoing } = node;
   if (outgoing.length > 0 || incoming.length === 0 || !incoming.every(({ source }) => isService(source))) return false;
-  if (/\((?:external|third.party)\)/i.test(record.name ?? "")) return role === "server" || kind === "api-gateway";
+  if (/[ (](?:external|third.party)(?:[,)]|$)/i.test(record.name ?? ""))
+    return role === "server" || kind === "api-gateway";
   return (
     kind === "service" &&
     !isProduct(node) &&

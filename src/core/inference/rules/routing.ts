@@ -3,6 +3,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { appendTo, excluding, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { interchangeableVendors } from "../names/product-families.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import {
   behindPooler,
@@ -258,9 +259,15 @@ function groupKey(edge: SketchEdge): string | null {
   // A message goes by email or by SMS, and a prompt goes to one model.
   if (isService(source) && target.role === "external" && isPossibleCall(edge) && edge.label.size === 0)
     return target.kind;
+  if (target.role === "external") {
+    // A label gives a call its own purpose.
+    const vendor = tokenize(edge.label.size > 0 ? "" : (target.record.product ?? target.record.name ?? ""));
+    const family = interchangeableVendors.findLastIndex((names) => hasAny(vendor, names));
+    return family < 0 ? null : `vendor ${target.kind} ${family}`;
+  }
   // "Service A" and "Service B" are placeholders for different services, so they aren't interchangeable.
   const name = baseName(target.name);
-  return name === "service" || name === "" || target.role === "external" ? null : `twin ${target.kind} ${name}`;
+  return name === "service" || name === "" ? null : `twin ${target.kind} ${name}`;
 }
 
 /** Divides the remaining traffic evenly among the edges that have no explicit percentage. */
