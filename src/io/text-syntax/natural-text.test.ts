@@ -179,7 +179,7 @@ describe("natural text", () => {
     ["api -> db: batch 0", "out of range"],
     ["api -> db: query 20 ms", "“20 ms” is only a label"],
     ["api -> db: gzip 70% compression", "“70%” is only a label"],
-    ["api -> db: 2 reads, 1 write", "“2 reads, 1 write” is only a label"],
+    ["api -> db: 2 reads, 1 read", "“2 reads, 1 read” is only a label"],
     ["kafka 7 days", "no unlabeled duration"],
     ["loader (every 5 min) -> s3; kafka -> loader", "The schedule is ignored"],
     ["api x2; api x3", "replaces an earlier one"],

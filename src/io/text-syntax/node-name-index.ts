@@ -1,5 +1,7 @@
 import type { DesignNode } from "#src/core/design/document.ts";
+import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
 import { getOrCreate, idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
@@ -16,10 +18,17 @@ interface NodeQuery {
 export const nameKeyOf = ({ id = "", name = id }: { readonly id?: string; readonly name?: string }): string =>
   normalizeForSearch(name);
 
-/** Returns the normalized name without its qualifier in parentheses, or null if it has no qualifier. */
+/** Returns the normalized name without its qualifier, as in "Orders (EU)" and "Orders DB Postgres". Null if it has none. */
 export function baseNameOf(name: string): string | null {
   const open = name.endsWith(")") ? name.lastIndexOf(" (") : -1;
-  return open > 0 ? normalizeForSearch(name.slice(0, open)) : null;
+  if (open > 0) return normalizeForSearch(name.slice(0, open));
+  const base = name.slice(0, Math.max(0, name.lastIndexOf(" ")));
+  const [product] = productsIn(name.slice(base.length));
+  if (product === undefined) return null;
+  // "Users" isn't "Users Postgres", and "Orders" can be the service in front of "Orders Postgres".
+  const { kind } = recognizeName(base);
+  const isSame = kind === null ? base.includes(" ") : roleOf(kind) === roleOf(product.kind);
+  return isSame && productsIn(base).length === 0 ? normalizeForSearch(base) : null;
 }
 
 /** Indexes components by name, including those that the text has added so far. */

@@ -18,6 +18,7 @@ import type {
   Warn,
 } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
+import { readsAndWrites } from "./read-label.ts";
 
 type End = Partial<ParsedEndpoint> & { readonly node: string };
 
@@ -65,12 +66,8 @@ export function planConnections(
         break;
       }
       for (const end of to ?? [])
-        plannedEdges.push({
-          ...toPlannedEdge(arrow, start, end, draft),
-          caller: start.nodeIndex,
-          callee: end.nodeIndex,
-          arrow,
-        });
+        for (const edge of splitOperations(toPlannedEdge(arrow, start, end, draft)))
+          plannedEdges.push({ ...edge, caller: start.nodeIndex, callee: end.nodeIndex, arrow });
     }
   }
 
@@ -193,6 +190,17 @@ function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End
     ...text,
     ...(end.isFallback === true && { isFallback: true }),
   };
+}
+
+/** A connection has one operation, so "2 reads, 1 write" states two connections. */
+function splitOperations(edge: PlannedEdge): readonly PlannedEdge[] {
+  const { label = "", isLiteral, meaning, flow } = edge;
+  const counts = isLiteral || meaning === "shows" ? null : readsAndWrites.exec(label);
+  if (counts === null) return [edge];
+  return [counts.slice(1, 3), counts.slice(3)].map(([count, operation = ""]) => {
+    const settings = { ...flow?.settings, operation, calls: Number(count) * Number(flow?.settings["calls"] ?? 1) };
+    return { ...edge, label: `${operation}s`, isLiteral: true, flow: { text: "", ...flow, settings } };
+  });
 }
 
 /** Extracts the call options typed after a component's name, such as the timeout in "stripe timeout 2s". */

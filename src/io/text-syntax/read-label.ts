@@ -173,7 +173,7 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
       ...(flow !== null && { flow }),
     },
     amounts: isAmounts ? amounts : null,
-    unapplied: isVerbatim ? undefined : findUnapplied(label),
+    unapplied: isVerbatim || readsAndWrites.test(label) ? undefined : findUnapplied(label),
   };
 }
 
@@ -190,6 +190,9 @@ function findUnapplied(label: string): string | undefined {
     /\b(?:time-?out \d+|retry \d+|on hit|\d+ (?:read|write)s?, ?\d+ \w+)\b/i.exec(label)?.[0]
   );
 }
+
+/** Matches "2 reads, 1 write" and "1 write and 2 reads". */
+export const readsAndWrites: RegExp = /^(\d{1,4}) (read|write)s?(?:, ?| and | \+ )(\d{1,4}) (?!\2)(read|write)s?$/;
 
 /** Matches the end of "2 reads, 1 write", which isn't another component. */
 const operationCount = / ?\d{1,4} (?:read|write)s?\b(?![ /-]\w)/y;

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { findKindByName, recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
@@ -109,8 +109,8 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
     amounts = [leading.amounts, read.amounts].reduce(mergeAmounts, amounts);
     const words = text.slice(0, read.rest);
     const unknown = isTitle || namesModel(name, words) ? [] : findUnknownAmount(words, from);
-    // An unknown amount must not decide the type, as "2 gateways" would.
-    const isAmount = unknown[0]?.at.from === from;
+    // An unknown amount must not decide the type, as "2 gateways" would, or hide it, as "about 9 racks" would.
+    const isAmount = unknown.some(({ at }) => findKindByName(words.slice(0, at.from - from)) === null);
     warnings.push(...read.warnings, ...(isAmount ? [unknownValue(words, from)] : unknown));
     if (words !== "" && !isAmount) others.push({ at: { from, to: from + read.rest }, text: words });
   }
