@@ -35,8 +35,9 @@ interface PlaceNewOptions extends PlacementArea {
 
 /**
  * If a container or the top level gets more new nodes than this, they're laid out separately and placed as one block.
+ * A block ignores its connections to the existing nodes, so the limit is higher if it has several.
  */
-const maxIndividualPlacements = 12;
+const maxIndividualPlacements = { apart: 12, connected: 60 } as const;
 
 /**
  * Deterministically places new nodes in free cells next to their callers or callees. Existing nodes don't move, unless
@@ -92,10 +93,13 @@ function placeAround(
     const wasEmpty = boxes.size === 0;
     const corner = container && originIn(container);
     const roots = nodes.filter(({ id }) => added.has(id));
-    if (roots.length > maxIndividualPlacements) draft.addBlock(design, roots, container);
+    const own = links.get(level) ?? [];
+    const isConnected = own.filter(({ source, target }) => added.has(source) !== added.has(target)).length > 1;
+    if (roots.length > maxIndividualPlacements[isConnected ? "connected" : "apart"])
+      draft.addBlock(design, roots, container);
     else {
       const newNodes = roots.map((node) => ({ id: node.id, ...footprintOf(node) }));
-      const placed = placeInLevel({ boxes, newNodes, links: links.get(level) ?? [], corner, viewport });
+      const placed = placeInLevel({ boxes, newNodes, links: own, corner, viewport });
       for (const [id, box] of placed) boxes.set(id, box);
     }
     // The first nodes go in the corner of their container, or at the center of the canvas.

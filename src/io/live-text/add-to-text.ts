@@ -85,7 +85,7 @@ export function addEdges(comparison: Comparison): readonly Patch[] {
 export function addJourneys(comparison: Comparison): readonly Patch[] {
   const { design, wanted, nameOf } = comparison;
   const lines = onlyIn(wanted, design, "journeys")
-    .filter((id) => !design.journeys.has(id))
+    .filter((id) => !design.journeys.has(id) || !explicitFacts(wanted).journeys.get(id)?.has("ratePerSecond"))
     .flatMap((id) => ["", ...writeJourney(wanted, id, nameOf)]);
   return addLines(comparison, lines, true);
 }

@@ -32,7 +32,9 @@ export function findMismatches(written: Design, wanted: Design, table: FactTable
         // The text gives a guessed type only if the name would suggest another.
         return kind ? kind !== wanted.nodes.get(id)?.kind : !sameJson(fact.written, fact.wanted);
       });
-    return [id, mismatches] as const;
+    // A type that a rename kept is still a guess, so the text states it only if another fact needs it.
+    const isKept = wanted.nodes.get(id)?.guessed?.["kind"] === "former-name" && !own.has("kind");
+    return [id, isKept && mismatches.every(({ path }) => path === "kind") ? [] : mismatches] as const;
   });
   return new Map(entries.filter(([, { length }]) => length > 0));
 }

@@ -30,14 +30,18 @@ export function explicitFacts(design: Design): ExplicitFacts {
     const writable = new Map([...design.edges].filter(([, { source, target }]) => source !== target));
     const journeys = mapValues(design.journeys, (journey) => journeyFacts(journey, writable));
     const names = mapValues(journeys, (facts) => String(facts.get("name")));
-    for (const [source, own] of groupBy([...design.journeys.values()].filter(isPlainRate), ({ source }) => source)) {
-      const rates = rateFacts(own, roleAt(design, source));
+    for (const [source, all] of groupBy([...design.journeys.values()].filter(isPlainRate), ({ source }) => source)) {
+      // A block with a rate would state a guessed mix, so a routed journey stays part of its total.
+      const isMix = all.length === 2 && all.every((each) => isShareOfTotal(design, each));
+      const own = all.filter(({ route }) => isMix || !route);
+      const rates = own.length === 0 ? null : rateFacts(own, roleAt(design, source));
       if (rates === null) continue;
       for (const fact of rates) nodes.get(source)?.set(...fact);
-      for (const { id, operation = "read", guessed } of own) {
+      for (const { id, operation = "read", guessed, route } of own) {
         const isTotal = rates.has("rate") && guessed?.["operation"] === singleRateRule;
         names.set(id, `${nodeName(design, source)}: ${isTotal ? "read" : operation}s`);
-        journeys.delete(id);
+        if (route) journeys.get(id)?.delete("ratePerSecond");
+        else journeys.delete(id);
       }
     }
     const namesakes = [...groupBy(names, ([, name]) => normalizeForSearch(name)).values()];
@@ -76,7 +80,7 @@ function edgeFacts(design: Design, edge: DesignEdge, journeyNames: ExplicitFacts
   return new Map([...facts].filter(([path, value]) => sameJson(nameable.get(path), value)));
 }
 
-/** A block needs its rate and operation, even if they're guesses. */
+/** A block needs its operation, and usually its rate, even if they're guesses. */
 function journeyFacts({ id, name, route = [], arrivals, ...journey }: Journey, edges?: Design["edges"]): Facts {
   const shown = {
     operation: "read",
@@ -113,7 +117,15 @@ function isPlainRate(journey: Journey): boolean {
   return (
     journey.ratePerSecond !== undefined &&
     /^(?:Reads|Writes|)$|: (?:read|write)s$/.test(journey.name ?? "") &&
-    [...journeyFacts(journey).keys()].every((path) => /^(?:name|source|operation|ratePerSecond)$|Target/.test(path))
+    [...journeyFacts(journey).keys()].every((path) =>
+      /^(?:name|source|operation|ratePerSecond|route)$|Target/.test(path),
+    )
+  );
+}
+
+function isShareOfTotal(design: Design, journey: Journey): boolean {
+  return (
+    isGuessed(journey, "ratePerSecond") && journey.name?.startsWith(`${nodeName(design, journey.source)}: `) === true
   );
 }
 

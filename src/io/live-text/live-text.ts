@@ -63,7 +63,7 @@ export function editText(
       ? whole
       : readEdit(before, lines.map((line, index) => held.get(index) ?? line).join("\n"), base, !isLiteral);
   if (after.text === before.text) return unchanged();
-  const merged = mergeReading(base, { before: before.design, after: after.design, area });
+  const merged = mergeReading(base, { before: before.design, after: after.design, area, isLiteral });
   if (!merged.ok) return refuse(merged.problem.message);
   const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { applyChange, diffDesigns } from "#src/core/design/change.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
@@ -19,6 +20,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { fromFacts, guessKeyOf, toFacts } from "../text-syntax/declarations/record-facts.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
 import { moveIntoGroups } from "../text-syntax/move-into-groups.ts";
+import { withFormerKind } from "../text-syntax/plan-node.ts";
 import { positionNewNodes } from "../text-syntax/plan-text.ts";
 import { onlyIn } from "./compare-text.ts";
 
@@ -27,10 +29,12 @@ interface MergeArgs {
   readonly before: Design;
   readonly after: Design;
   readonly area: PlacementArea;
+  /** True for a file, which must read the same without its history. */
+  readonly isLiteral: boolean;
 }
 
 /** Applies only what changed between two readings, so everything that the text doesn't show stays as it is. */
-export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) => {
+export const mergeReading: Command<MergeArgs> = (base, { before, after, area, isLiteral }) => {
   const { requirements, prices, nodes, edges, journeys } = diffDesigns(before, after);
   const ids = (["nodes", "edges"] as const).flatMap((table) =>
     onlyIn(before, after, table).filter((id) => base[table].has(id)),
@@ -48,6 +52,10 @@ export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) 
     const lifted = current?.parent && !node?.parent ? reparentItem(draft.before, current, null) : current;
     if (node) draft.nodes.set(id, mergeRecord(lifted, old, node));
   }
+  // Several new names at once are another design, and not renames.
+  const [renamed, other] = [...after.nodes.values()].filter(({ id, name }) => before.nodes.get(id)?.name !== name);
+  const [node, oldName] = [draft.nodes.get(renamed?.id ?? ""), before.nodes.get(renamed?.id ?? "")?.name];
+  if (node && oldName && !other && !isLiteral) draft.nodes.set(node.id, withFormerKind(node, oldName));
   for (const { id, before: old, after: edge } of edges?.records ?? [])
     if (edge) draft.edges.set(id, mergeRecord(draft.edges.get(id), old, edge));
   for (const journey of after.journeys.values()) {
@@ -63,7 +71,10 @@ export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) 
     draft.nodes.set(id, omit(group, "position"));
     added.add(id);
   }
-  positionNewNodes(draft, moveIntoGroups(draft, added), area);
+  if (outgrowsLayout(pruned.value, added.size)) {
+    for (const [id, item] of draft.nodes) draft.nodes.set(id, omit(item, "position"));
+    for (const entry of withLayout(draft.design).nodes) draft.nodes.set(...entry);
+  } else positionNewNodes(draft, moveIntoGroups(draft, added), area);
 
   const inTextOrder = <Item extends { readonly id: string }>(table: Table<Item>, order: Table<Item>) =>
     indexById(lookUpAll(table, [...order.keys(), ...table.keys()]));
@@ -76,6 +87,18 @@ export const mergeReading: Command<MergeArgs> = (base, { before, after, area }) 
   const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
   return checked.ok ? succeed(design) : checked;
 };
+
+/** More components than this are a paste, and not one typed line. */
+const maxTypedNodes = 8;
+
+/** A paste that at least doubles a design gets a new layout, unless something depends on the old positions. */
+function outgrowsLayout({ nodes, edges, annotations, views }: Design, addedCount: number): boolean {
+  const isArranged =
+    annotations.size + views.size > 0 ||
+    [...nodes.values()].some(({ locked }) => locked) ||
+    [...edges.values()].some(({ route }) => route);
+  return addedCount > maxTypedNodes && addedCount >= nodes.size && !isArranged;
+}
 
 /** A rate, its operation, and their guesses are only valid together. */
 function mergeJourney(current: Journey | undefined, before: Journey | undefined, after: Journey): Journey {

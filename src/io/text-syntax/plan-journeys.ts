@@ -5,6 +5,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
@@ -57,7 +58,17 @@ export class JourneyPlanner {
       this.#warn({ at, text: `${name} has no source, so it's ignored. Start its block with a component.` });
       return;
     }
-    let journey: Journey = existing ?? { id: draft.newId(name, "journey"), name, source: source.id };
+    const hasLoad = (ratePerSecond ?? users) !== undefined;
+    // Without a rate, a block routes the reads or the writes of its source's total.
+    const isShare = (each: Journey): boolean =>
+      !each.route && (each.operation ?? "read") === block.operation && !this.#blocks.has(each.id);
+    const share = hasLoad ? undefined : journeysFrom(draft, source.id).find(isShare);
+    let journey: Journey = existing ?? {
+      ...share,
+      id: share?.id ?? draft.newId(name, "journey"),
+      name,
+      source: source.id,
+    };
     const operation = block.operation ?? (existing ? (existing.operation ?? "read") : guessOperation(journey));
     if (block.operation === undefined && existing === undefined)
       this.#warn({
@@ -66,7 +77,6 @@ export class JourneyPlanner {
         isNote: true,
       });
     if (sourceIndex !== undefined) journey = omit(journey, "route");
-    const hasLoad = (ratePerSecond ?? users) !== undefined;
     if (hasLoad && journey.ratePerSecond !== ratePerSecond) journey = omit(journey, "ranges");
     const { ratePerSecond: _rate, arrivals: _arrivals, quota: _quota, ...withoutRate } = journey;
     draft.journeys.set(journey.id, {
@@ -74,7 +84,8 @@ export class JourneyPlanner {
       ...definedFields({ ratePerSecond, users, thinkTimeMs }),
       source: source.id,
       operation,
-      guessed: {},
+      // A route alone says nothing about the read and write mix.
+      guessed: hasLoad || operation !== (journey.operation ?? "read") ? {} : (journey.guessed ?? {}),
     });
     this.#blocks.set(journey.id, block);
   }

@@ -16,6 +16,7 @@ import {
   recognizeName,
   suggestKnownName,
 } from "#src/core/inference/names/recognize-name.ts";
+import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import type { Draft } from "./design-draft.ts";
 import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";
@@ -228,4 +229,13 @@ function withKind(node: DesignNode, component: ParsedNode, resolved: ResolvedNam
     });
   }
   return node;
+}
+
+/** Keeps a renamed component's guessed type if the new name implies none. */
+export function withFormerKind(node: DesignNode, oldName: string): DesignNode {
+  const kind = isGuessed(node, "kind") && !namedKind({ ...node, guessed: {} }) && namedKind({ ...node, name: oldName });
+  if (!kind || kindDirectory.checkSettings(kind, userSettings(node)).length > 0) return node;
+  // A half-typed name may have changed the type in the meantime.
+  const retyped = kind === node.kind ? node : { ...withoutGuessedSettings(node), kind };
+  return { ...retyped, guessed: { ...retyped.guessed, kind: "former-name" } };
 }

@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Journey } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
@@ -165,8 +167,12 @@ export function withTotalRate(journeys: readonly Journey[], total: number): read
   const main = journeys.find(({ guessed }) => guessed?.["operation"] === singleRateRule);
   if (main?.ratePerSecond === undefined || main.ranges !== undefined) return null;
   const splitJourneys = journeys.filter((journey) => journey !== main && isGuessed(journey, "ratePerSecond"));
+  // Inference doesn't split a total again once a journey has a route, so the writes keep their share.
+  const writes = sumBy(splitJourneys, ({ ratePerSecond = 0 }) => ratePerSecond);
+  const isRouted = writes > 0 && journeys.some(({ route }) => route);
+  const kept = isRouted ? roundToDigits((total * writes) / (writes + main.ratePerSecond), 12) : 0;
   return [
-    { ...main, ratePerSecond: total },
-    ...splitJourneys.map((splitJourney) => ({ ...splitJourney, ratePerSecond: 0 })),
+    { ...main, ratePerSecond: total - kept },
+    ...splitJourneys.map((splitJourney) => ({ ...splitJourney, ratePerSecond: kept })),
   ];
 }

@@ -3,13 +3,11 @@ import { productsInName } from "#src/core/appearance/products-of.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { renameNode, setProduct } from "#src/core/design/commands/node-commands.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";
-import type { Command, Design, Settings } from "#src/core/design/document.ts";
-import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import type { Command, Settings } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { withoutGuessedSettings } from "#src/io/text-syntax/plan-settings.ts";
+import { withFormerKind } from "#src/io/text-syntax/plan-node.ts";
 
 interface RenameArgs {
   readonly id: string;
@@ -24,18 +22,10 @@ export const renameKeepingProduct: Command<RenameArgs> = (design, { id, name, ol
   const kind = kindOfNode(design, catalog, id);
   if (!renamed.ok || kind === undefined || productsInName(name, kind).length > 0) return renamed;
   const [product] = productsInName(oldName, kind);
-  return product ? setProduct(renamed.value, { id, product }) : succeed(withFormerKind(renamed.value, id, oldName));
+  if (product) return setProduct(renamed.value, { id, product });
+  const node = required(renamed.value.nodes.get(id), "renamed component");
+  return succeed(withRecord(renamed.value, "nodes", withFormerKind(node, oldName)));
 };
-
-/** Inference falls back on this type if the new name implies none. */
-function withFormerKind(design: Design, id: string, oldName: string): Design {
-  const node = required(design.nodes.get(id), "renamed component");
-  const kind = isGuessed(node, "kind") && namedKind({ ...node, name: oldName });
-  if (!kind || kindDirectory.checkSettings(kind, userSettings(node)).length > 0) return design;
-  // A half-typed name may have changed the type in the meantime.
-  const retyped = kind === node.kind ? node : { ...withoutGuessedSettings(node), kind };
-  return withRecord(design, "nodes", { ...retyped, guessed: { ...retyped.guessed, kind: "former-name" } });
-}
 
 interface PresetArgs {
   readonly id: string;
