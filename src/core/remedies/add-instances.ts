@@ -12,7 +12,15 @@ import { minOf } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
-import { hasSinglePrimary, hasTopology, holdsData, isElastic, isUsageBilled, replicatesItself } from "./data-access.ts";
+import {
+  hasSinglePrimary,
+  hasTopology,
+  holdsData,
+  isElastic,
+  isSelfManaged,
+  isUsageBilled,
+  replicatesItself,
+} from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
 import { isMetered } from "./machine-size.ts";
 import type { Need, Remedy } from "./remedy.ts";
@@ -87,6 +95,8 @@ function effortOf(node: ResolvedNode): Pick<Remedy, "type" | "tradeOff"> {
   if (isElastic(node)) return { type: "instances", tradeOff: "" };
   if (isMetered(node) || isUsageBilled(node))
     return { type: "quota", tradeOff: "Confirm its real limit with the vendor. Passing a hard limit is a migration." };
+  // A managed warehouse separates compute from storage, so no data moves.
+  if (kind.id === "data-warehouse" && !isSelfManaged(node)) return { type: "scale-out", tradeOff: "" };
   if (holdsData(node))
     return hasTopology(node) ||
       (!replicatesItself(node) && Number(serving?.instances) <= Number(settings["copies"] ?? 1))

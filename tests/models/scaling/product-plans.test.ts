@@ -98,3 +98,17 @@ test("a growth answer doesn't tell you to scale out a managed balancer or a thir
     partner: "Confirm limit",
   });
 });
+
+test("a stream's other consumers are sized for its new partitions", () => {
+  const sketch = `design (3 zones)
+meters (client) writes 2000/s -> events (kafka, 12 partitions)
+events -> predictor (worker) x12 400 rps each, loader (worker) x2 2500 rps each`;
+  // 11,200/s keep 4.5 instances busy, so 5 must survive a zone outage. On 12 partitions, it would take 12.
+  expect(planOf(sketch, 5.6).steps.at(-1)?.design.nodes.get("loader")?.settings?.["instances"]).toBe(8);
+});
+
+test("more nodes of a managed warehouse are no migration, and storage growth uses each store's record size", () => {
+  const { steps, notes } = planOf("users writes 10/s -> api -> timescaledb\nanalysts reads 10/s -> snowflake x1", 20);
+  expect(JSON.stringify(steps.map(({ change }) => change.moves))).toMatch(/^(?!.*Partitioning).*Snowflake/);
+  expect(notes.find(({ title }) => title === "Storage")?.text).toMatch(/1\.7\sGB\/day \(100\sB per/);
+});

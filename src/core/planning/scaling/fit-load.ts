@@ -130,7 +130,7 @@ function chooseAll(
   overshoot: number,
 ): AppliedRemedy[] {
   const relieved = new Set<unknown>();
-  return needs.toSorted(descending(({ resource }) => Number(resource === "capacity"))).flatMap((need) => {
+  const chosen = needs.toSorted(descending(({ resource }) => Number(resource === "capacity"))).flatMap((need) => {
     const primary = primaryOf(context.compiled.resolved, context.node(need.node));
     const remedies = relieved.has(primary)
       ? []
@@ -139,6 +139,13 @@ function chooseAll(
     const dueAt = (load * (remedies.at(-1)?.slack ?? 1)) / need.pressure;
     return remedies.map((remedy) => ({ remedy, context, need, dueAt }));
   });
+  // New partitions change how many instances the stream's other consumers need, so those wait for the next round.
+  const split = new Set(chosen.flatMap(({ remedy }) => (remedy.type === "repartition" ? remedy.node : [])));
+  return chosen.filter(
+    ({ remedy }) =>
+      remedy.type !== "instances" ||
+      !context.incoming(context.node(remedy.node)).some(({ source }) => split.has(source.node.id)),
+  );
 }
 
 /** Below this utilization, queueing is negligible, so more capacity can't meet an SLO. */

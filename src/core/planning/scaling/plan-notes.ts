@@ -96,15 +96,18 @@ function describeStorage({ compiled, solution, design, load }: Trial): string | 
     const node = compiled.resolved.nodeById.get(id);
     // A file has no typical size.
     const perDay = bytesPerDay ?? (node && isDatabase(node) ? recordsPerDay * recordBytes : 0);
-    return node?.kind.role === "store" && perDay > 0 ? { id, perDay } : [];
+    return node?.kind.role === "store" && perDay > 0 ? { id, perDay, recordsPerDay } : [];
   });
   const rates = stores
     .sort(descending(({ perDay }) => perDay))
     .slice(0, 3)
-    .map(({ id, perDay }) => `${nodeName(design, id)} grows by ${formatBytes(rough(perDay))}/day`);
+    .map(
+      ({ id, perDay, recordsPerDay }) =>
+        `${nodeName(design, id)} grows by ${formatBytes(rough(perDay))}/day (${formatBytes(perDay / recordsPerDay)} per stored record)`,
+    );
   return rates.length === 0
     ? null
-    : `At ${formatMultiple(load)}, ${joinWithAnd(rates)}, with ${formatBytes(recordBytes)} per write unless you set a size. The plan is sized for throughput, so also set retention, and archive old data or add storage.`;
+    : `At ${formatMultiple(load)}, ${joinWithAnd(rates)}. Record sizes are defaults unless you set them. The plan is sized for throughput, so also set retention, and archive old data or add storage.`;
 }
 
 function describeSinglePoints({ analysis, compiled, design }: Trial): string | null {
