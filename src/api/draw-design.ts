@@ -1,10 +1,12 @@
 import { catalog } from "#library/catalog.ts";
+import { answerSaved } from "#src/core/advice/questions/answer-saved.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
-import { definedFields, findById } from "#src/core/util/collections.ts";
+import { definedFields, findById, runToEnd } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
@@ -13,6 +15,7 @@ import { throwInvalidValue } from "./design-error.ts";
 import { findFocusDiagram, findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
 import { analysisOf } from "./results.ts";
+import { solvedStateOf } from "./solved-state.ts";
 import type { DrawOptions } from "./types.ts";
 
 function focusedJourney({ journeys, shown }: Design, report: RoutingReport): Required<RenderOptions>["journey"] {
@@ -53,8 +56,10 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
     });
   }
   const diagram = focus === undefined ? findViewDiagram(design, view) : findFocusDiagram(design, focus);
-  const report = analysisOf(design, options, { withFlows: focus !== undefined });
+  const state = solvedStateOf(design, options, { withFlows: focus !== undefined });
+  const report = refinedReport(state);
   return renderSvg(diagram, catalog, report, {
+    answers: diagram.shown?.view.scenario ? runToEnd(answerSaved(state, false)) : undefined,
     journey: focus === undefined ? null : focusedJourney(diagram, report),
     theme,
     background,

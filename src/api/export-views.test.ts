@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/core/appearance/with-layout.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Scenario } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -94,4 +94,12 @@ test("a report ends with the views that have content", async () => {
 test("an edit keeps the views, without the components that it removes", () => {
   const { views } = editDesign(design, { text: "Cart -> Redis", remove: ["Kafka"] }).design;
   expect([...views.values()]).toMatchObject([{ members: ["cart"], annotations: [note] }, { name: "Empty" }]);
+});
+
+test("an image of a question's view shows its answer", () => {
+  const scenarios = indexById<Scenario>([{ id: "q", effects: [{ type: "down", target: "store", forMs: 60_000 }] }]);
+  const views = indexById<View>([{ id: "v", members: ["cart", "store"], scenario: "q" }]);
+  const svg = drawDesign({ ...model, scenarios, views }, { view: "v" }, false);
+  expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/What\s+if:\s+Store/);
+  expect(svg).toContain(">Down<");
 });

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -32,7 +33,7 @@ import { cropToSelection } from "./crop-to-selection.ts";
 import { exportFileName, openSequence } from "./export-sequence.ts";
 import { printImages } from "./print-images.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
-import { reportContextOf, shownLogos } from "./report-context.ts";
+import { reportContextOf, shownLogos, waitForAnswers } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
 
 /** The message to show after an export, or an empty string for no message. */
@@ -61,7 +62,7 @@ function selectedSubject(session: Session): ImageSubject {
 }
 
 export async function printDiagram(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {
-  await printImages(subjects.map((subject) => renderSession(session, subject)));
+  await printImages(await Promise.all(subjects.map((subject) => renderSession(session, subject))));
   return "";
 }
 
@@ -109,7 +110,7 @@ async function downloadImages(
   const files: [string, Uint8Array][] = [];
   for (const subject of subjects) {
     const { diagram, sequence } = subject;
-    const bytes = await encode(renderSession(session, subject), subject);
+    const bytes = await encode(await renderSession(session, subject), subject);
     if (subjects.length === 1) return save(exportFileName(diagram, sequence, extension), bytes, mediaTypes[extension]);
     files.push([fileName(`${files.length + 1} ${diagramName(diagram)}`, extension), bytes]);
   }
@@ -167,7 +168,7 @@ export function copyTextAndHtml(text: string | Promise<string>, html: string | P
 }
 
 export async function copyPng(session: Session, subject = selectedSubject(session)): Promise<ExportMessage> {
-  const rendering = rasterize(renderSession(session, subject), 2);
+  const rendering = renderSession(session, subject).then((svg) => rasterize(svg, 2));
   // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
   await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
   return `Copied the ${subject.selection ? "selection as an " : ""}image. ${describeDownscale(await rendering, 2)}`.trim();
@@ -176,7 +177,7 @@ export async function copyPng(session: Session, subject = selectedSubject(sessio
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
 export async function copySvg(session: Session): Promise<ExportMessage> {
   const subject = selectedSubject(session);
-  await requireClipboard().writeText(renderSession(session, subject));
+  await requireClipboard().writeText(await renderSession(session, subject));
   return `Copied the ${subject.selection ? "selection" : "diagram"} as SVG.`;
 }
 
@@ -185,6 +186,7 @@ export function renderDiagramSvg(
   state: Pick<SessionState, "design" | "report" | "metricsVisibility">,
   image: ImagePreferences,
   { diagram, subtitle, highlight, sequence = null, selection = null }: ImageSubject,
+  answers?: SavedAnswers,
 ): string {
   const { design, report } = state;
   const { theme, background = defaultBackground(theme), hasTitle, hasLegend, hasJourney } = image;
@@ -213,11 +215,13 @@ export function renderDiagramSvg(
     logos: shownLogos(),
     withSource: selection === null,
     isSketch: !shouldShowMetrics(state),
+    answers: shouldShowMetrics(state) ? answers : undefined,
   });
 }
 
-function renderSession(session: Session, subject: ImageSubject): string {
-  return renderDiagramSvg(session.store.getState(), preferences.getState().image, subject);
+async function renderSession(session: Session, subject: ImageSubject): Promise<string> {
+  const answers = subject.diagram.shown?.view.scenario ? await waitForAnswers(session) : undefined;
+  return renderDiagramSvg(session.store.getState(), preferences.getState().image, subject, answers);
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

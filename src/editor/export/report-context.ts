@@ -5,6 +5,7 @@ import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/core/what-if/saved-questions.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
+import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
@@ -57,11 +58,18 @@ function currentAnswers(state: SessionState): SavedAnswers | undefined {
   return currentResult(state, { type: "answers", load: state.load });
 }
 
+function startUnlessCurrent(session: Session, query: BackgroundAnalysisQuery): void {
+  if (currentResult(session.store.getState(), query) === undefined) session.startBackgroundAnalysis(query);
+}
+
+export async function waitForAnswers(session: Session): Promise<SavedAnswers | undefined> {
+  startUnlessCurrent(session, { type: "answers", load: session.store.getState().load });
+  return currentAnswers(await waitForState(session, ({ answers }) => answers.progress === null));
+}
+
 /** Starts the only slow analysis that page one needs, unless its result is current. */
 export function startTopActions(session: Session): void {
-  const state = session.store.getState();
-  const query = queryFor("backing", state);
-  if (currentResult(state, query) === undefined) session.startBackgroundAnalysis(query);
+  startUnlessCurrent(session, queryFor("backing", session.store.getState()));
 }
 
 /** Starts the analyses that the report still needs. Call the returned function when the report is no longer needed. */
@@ -71,9 +79,8 @@ export function startReportAnalyses(session: Session, isFull: boolean): () => vo
   const context = reportContextOf(state);
   startTopActions(session);
   const mayPlan = needsScalingPlan(state) && uiStore(session).get(scalingBlockerSlice) === null;
-  if (mayPlan && currentScalingPlan(state) === undefined) session.startBackgroundAnalysis(scalingQuery);
-  if (reportedQuestions(state).length > 0 && currentAnswers(state) === undefined)
-    session.startBackgroundAnalysis({ type: "answers", load });
+  if (mayPlan) startUnlessCurrent(session, scalingQuery);
+  if (reportedQuestions(state).length > 0) startUnlessCurrent(session, { type: "answers", load });
   if (isFull && (context?.whatIf == null || state.whatIf.result?.isComplete !== true))
     session.startBackgroundAnalysis({ type: "whatIf", load, whatIfEffects });
   return session.subscribeToCurve();

@@ -27,7 +27,8 @@ export function estimateLeadHeight([block, ...rest]: Blocks): number {
     case "pictures":
       return heightOf({ ...block, items: block.items.slice(0, 1) } as Block) + (block.items.length > 1 ? 20 : 0);
     default:
-      return heightOf(block);
+      // An introduction stays with its table.
+      return heightOf(block) + (rest[0]?.type === "table" ? estimateLeadHeight(rest) : 0);
   }
 }
 

@@ -8,9 +8,7 @@ import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
-import { keyBy } from "#src/core/util/collections.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
-import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { embedFont } from "../svg/embed-font.ts";
@@ -44,12 +42,12 @@ export function buildViewSections(context: ReportContext): Blocks {
   return [...context.design.views.values()].flatMap((view): Blocks => {
     const design = diagramOf(context.design, view);
     if (canvasItemCount(visibleSubset(design)) === 0) return [];
-    const saved = context.answers?.get(view.scenario ?? "");
-    const answer = saved?.ok ? saved.value : null;
-    const name = `View: ${viewTitle(design, context.report)}${answer ? `. What if: ${questionTitle(design, answer.question)}` : ""}`;
-    const marks = keyBy(answer?.marks ?? [], ({ node }) => node);
-    const printer = new DiagramPrinter({ ...context, design }, context.report, { marks });
-    const printed = printer.inline(textArea.height - 60) ?? printer.onPage();
+    const { report, answers } = context;
+    const name = `View: ${viewTitle(design, report, answers)}`;
+    const printer = new DiagramPrinter({ ...context, design }, report, { answers });
+    // Two views share a page if they stay legible.
+    const printed =
+      printer.inline(textArea.height / 2 - 30) ?? printer.inline(textArea.height - 60) ?? printer.onPage();
     const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
     return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [image] }];
   });

@@ -1,3 +1,4 @@
+import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import { blastRadiusAppearance, isMarkedDown } from "#src/core/appearance/blast-radius-appearance.ts";
 import {
   type CardAppearance,
@@ -28,10 +29,11 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { findLogo, type Logos } from "../logos/find-logo.ts";
 import type { DrawnCard } from "./draw-tile.ts";
+import { viewAnswer } from "./view-labels.ts";
 
 /** Only a full report adds the bottleneck, risks, and shards. */
 export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
@@ -49,8 +51,8 @@ export interface AppearanceOptions {
   readonly logos?: Logos | undefined;
   /** The IDs of components that are down. */
   readonly downNodeIds?: ReadonlySet<string>;
-  /** The marks of a what-if answer, by component. */
-  readonly marks?: ReadonlyMap<string, AnswerMark>;
+  /** A view of a saved question shows the marks of its answer. */
+  readonly answers?: SavedAnswers | undefined;
 }
 
 export interface DrawnEdge extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
@@ -66,13 +68,14 @@ export function diagramAppearance(
   groups: CollapsedView,
   options: AppearanceOptions,
 ) {
-  const { isSketch = !hasTraffic(design), hasBlankMetrics = false, logos, downNodeIds, marks } = options;
+  const { isSketch = !hasTraffic(design), hasBlankMetrics = false, logos, downNodeIds } = options;
+  const marks = keyBy(viewAnswer(design, options.answers)?.marks ?? [], ({ node }) => node);
   const index = indexReports(report);
   const journey = isSketch ? null : (options.journey ?? null);
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
   const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
   const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
-    if (downNodeIds?.has(target) === true || isMarkedDown(marks?.get(target))) return "down";
+    if (downNodeIds?.has(target) === true || isMarkedDown(marks.get(target))) return "down";
     if (isSketch || hasBlankMetrics || drawnOnly === true) return "normal";
     const state = stateOfEdgesInto(index.nodes.get(target));
     return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
@@ -98,7 +101,7 @@ export function diagramAppearance(
           subtitle: analyzed.isSource ? "" : analyzed.subtitle,
         }
       : analyzed;
-    const mark = marks?.get(id);
+    const mark = marks.get(id);
     if (mark !== undefined) return blastRadiusAppearance(card, mark);
     return downNodeIds?.has(id) === true ? downAppearance(card) : card;
   };

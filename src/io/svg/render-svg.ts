@@ -103,7 +103,10 @@ export function renderSvg(
   const { backdrop } = drawn;
   const legend = drawn.legend.filter(({ label }) => options.hasLegend || label === outsideLabel);
   const title = joinNonEmpty(
-    [options.title, design.shown && !options.selection && viewTitle(design, options.isSketch ? null : report)],
+    [
+      options.title,
+      design.shown && !options.selection && viewTitle(design, options.isSketch ? null : report, options.answers),
+    ],
     "\n",
   );
   // Lines and labels can extend into the margin. A negative size still gives the right sides.

@@ -1,3 +1,4 @@
+import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -6,9 +7,11 @@ import { nodeName, recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { DiagramMetrics } from "./diagram-appearance.ts";
 import { svgPill } from "./svg-text.ts";
 
@@ -26,8 +29,16 @@ export function viewExtent(diagram: Design, report: DiagramMetrics | null): stri
   return `${shown} of ${formatQuantity(componentCount(diagram), "component")}${note}`;
 }
 
-export function viewTitle(diagram: Design, report: DiagramMetrics | null): string {
-  return `${diagramName(diagram)}, ${viewExtent(diagram, report)}`;
+/** Returns the answer to the question that a view was created from. */
+export function viewAnswer({ shown }: Design, answers?: SavedAnswers): WhatIfAnswer | null {
+  const saved = answers?.get(shown?.view.scenario ?? "");
+  return saved?.ok ? saved.value : null;
+}
+
+export function viewTitle(diagram: Design, report: DiagramMetrics | null, answers?: SavedAnswers): string {
+  const answer = viewAnswer(diagram, answers);
+  const question = answer ? `. What if: ${questionTitle(diagram, answer.question)}` : "";
+  return `${diagramName(diagram)}, ${viewExtent(diagram, report)}${question}`;
 }
 
 export const outsideLabel = "Connections that lead outside this view";

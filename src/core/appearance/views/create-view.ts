@@ -65,7 +65,6 @@ export function questionSubject(design: Design, scenario: Scenario): ViewSubject
     const affected = [...callers].filter((caller) => routes.length === 0 || routes.some((route) => route.has(caller)));
     return design.nodes.has(id) ? [...affected, ...withNeighbors(design, [id])] : all;
   });
-  // Images show normal operation, so the name must not claim a failure.
   const targets = changes.flatMap(
     ({ target = "" }) => design.edges.get(target)?.target ?? design.nodes.get(target)?.id ?? [],
   );

@@ -2,9 +2,10 @@ import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
-import { useReport, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
@@ -34,13 +35,26 @@ export function DiagramPreview(props: DiagramPreviewProps) {
   const design = diagram.shown?.main ?? diagram;
   const report = useReport();
   const metricsVisibility = useSession((state) => state.metricsVisibility);
+  const answers = useBackgroundAnalysis({ type: "answers", load: useLoad() }, Boolean(diagram.shown?.view.scenario));
   const { size } = (selection ?? visibleSubset(diagram)).nodes;
   const canPreview = Boolean(sequence) || size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(() => {
       const subject = { diagram, ...definedFields({ subtitle, highlight, sequence, selection }) };
-      return canPreview ? renderDiagramSvg({ design, report, metricsVisibility }, image, subject) : "";
-    }, [design, diagram, canPreview, report, metricsVisibility, subtitle, highlight, image, sequence, selection]),
+      return canPreview ? renderDiagramSvg({ design, report, metricsVisibility }, image, subject, answers) : "";
+    }, [
+      design,
+      diagram,
+      canPreview,
+      report,
+      metricsVisibility,
+      subtitle,
+      highlight,
+      image,
+      sequence,
+      selection,
+      answers,
+    ]),
   );
   return (
     <figure
