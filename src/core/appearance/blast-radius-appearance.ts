@@ -1,6 +1,6 @@
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { type CardAppearance, downAppearance, noMetrics, withCaption, withUtilization } from "./card-appearance.ts";
 
 export const isMarkedDown = (mark: AnswerMark | undefined): boolean => mark?.label === "Down";
@@ -19,5 +19,7 @@ export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): C
   const loaded = utilization === null ? empty : withUtilization(empty, utilization, utilizationState(utilization));
   if (role === null) return { ...loaded, state: "ok" };
   const state = roleStates[role];
-  return { ...loaded, state, mark: { role, icon: roleIcons[role], text: label, state } };
+  // If the tag has the utilization, the card shows only its bar.
+  const status = label.includes(formatUtilization(utilization)) ? null : loaded.status;
+  return { ...loaded, status, state, mark: { role, icon: roleIcons[role], text: label, state } };
 }

@@ -201,3 +201,12 @@ test.each([
   expect(card.state).toBe(state);
   expect(tagAppearance(card)?.text).toBe(text);
 });
+
+test.each([
+  ["125% util", undefined],
+  ["Next: 125% of quota", undefined],
+  ["9,000 backlog", "125%"],
+])("a card with the tag %s shows its utilization once", (label, value) => {
+  const mark = { node: api.id, role: "cause", label, utilization: 1.25 } as const;
+  expect(blastRadiusAppearance(sketchAppearance(api, kindOf(api)), mark).status?.value).toBe(value);
+});

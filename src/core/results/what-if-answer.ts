@@ -96,6 +96,8 @@ export interface TimedImpact {
     readonly node: string;
     readonly broker?: string;
     readonly peak: number;
+    /** The backlog when the effects end, if it lasts that long. It can be below an earlier peak. */
+    readonly atEnd: number;
     readonly recoveryMs: number | null;
   }[];
   /** The components that add instances. `isAssumed` means that the count is auto-sized, with no autoscaling policy. */

@@ -97,7 +97,7 @@ export function* timedImpact(
       success < 0.99 && queue.length > 0 && !run.network.variant.compiled.state.down.has(queue.settings.node),
   );
   const delays = new Map(failing.map(({ queue, policy }) => [queue.settings.key, policy.redeliveryMs]));
-  const peaksAtEnd = mapValues(run.backlogs, ({ peak }) => peak);
+  const backlogsAtEnd = mapValues(run.backlogs, (record) => ({ ...record }));
   const brokerPeaksAtEnd = new Map(run.brokerPeaks);
   if (!run.isRecovered)
     for (const _ of run.runStage({ variant: rest, endMs: durationMs + maxRecoveryMs }, true)) {
@@ -127,7 +127,8 @@ export function* timedImpact(
   const backlogs = [...run.backlogs].map(([key, { node, broker, peak, emptyAtMs }]) => ({
     node,
     ...(broker !== undefined && { broker }),
-    peak: Math.round(emptyAtMs === null ? (peaksAtEnd.get(key) ?? 0) : peak),
+    peak: Math.round(emptyAtMs === null ? (backlogsAtEnd.get(key)?.peak ?? 0) : peak),
+    atEnd: Math.round(backlogsAtEnd.get(key)?.latest ?? 0),
     recoveryMs: emptyAtMs === null ? null : Math.max(delays.get(key) ?? 0, emptyAtMs - durationMs),
   }));
   const impact: TimedImpact = {

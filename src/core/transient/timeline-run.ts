@@ -22,6 +22,7 @@ interface BacklogRecord {
   readonly node: string;
   readonly broker: string | undefined;
   peak: number;
+  latest: number;
   /** Null while the backlog is above its normal length. */
   emptyAtMs: number | null;
 }
@@ -204,9 +205,10 @@ export class TimelineRun {
       // A backlog that grows under normal traffic never drains.
       const isStuck = growth > 0 && (this.backlogs.has(key) || (entrySize > 0 && isMoreLoad(arrivals.value, rate)));
       if (!isAbove && !isStuck) continue;
-      const record = getOrCreate(this.backlogs, key, () => ({ node, broker, peak: 0, emptyAtMs: null }));
+      const record = getOrCreate(this.backlogs, key, () => ({ node, broker, peak: 0, latest: 0, emptyAtMs: null }));
       const count = entrySize * (length + expiring);
       record.peak = Math.max(record.peak, count);
+      record.latest = count;
       record.emptyAtMs = null;
       backlog += count;
       if (broker !== undefined) addTo(byBroker, broker, count);

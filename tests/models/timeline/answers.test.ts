@@ -23,6 +23,7 @@ test("a backlog is marked on its broker, and its consumer is the cause", () => {
     "No requests fail, but the backlog reaches 4.3M and recovery takes 12 h because worker is overloaded.",
   );
   expect(marks).toMatchObject([
+    { role: "changed", label: "8× traffic" },
     { node: "queue", role: "affected", label: "4.3M backlog" },
     { node: "worker", role: "cause", label: "400% util" },
   ]);
@@ -31,7 +32,7 @@ test("a backlog is marked on its broker, and its consumer is the cause", () => {
 test("the sentence names only the overload that traffic reaches", () => {
   const { reason, marks } = answerOf(twoServices(serves(200), serves(300)), spike(4, 7200));
   expect(reason).toBe("because api is overloaded.");
-  expect(marks.map(({ label }) => label)).toEqual(["200% util", "Next: 133% util"]);
+  expect(marks.map(({ label }) => label)).toEqual(["4× traffic", "200% util", "Next: 133% util"]);
 });
 
 test("a CPU limit that a spike doesn't reach doesn't slow a blocking caller", () => {
@@ -82,7 +83,7 @@ const autoscaled = oneService(serves(25, { instances: 2, maxInstances: 40, dispa
 test("a spike that ends before scaling shows the load on the running instances, and sizes its fix for the spike", () => {
   const { reason, marks, fixes } = answerOf(autoscaled, spike(3, 10));
   expect(reason).toBe("because api can't scale fast enough.");
-  expect(marks).toMatchObject([{ role: "cause", label: "200% util" }]);
+  expect(marks).toMatchObject([{ label: "3× traffic" }, { role: "cause", label: "200% util" }]);
   // 300 req/s need 300 / (25 × 0.7) instances.
   expect(fixes).toMatchObject([{ title: "Scale api from 6 to at least 18 instances ahead of time" }]);
 });
@@ -211,7 +212,7 @@ test("a gateway's timeouts are marked, and a note explains the utilization behin
     },
     spike(4, 3600),
   );
-  expect(marks[0]).toMatchObject({ node: "gateway", label: expect.stringMatching(/^(99.*|100)% fail/) });
+  expect(marks[1]).toMatchObject({ node: "gateway", label: expect.stringMatching(/^(99.*|100)% fail/) });
   expect(notes).toContain("The utilization of b includes requests that another overload stops first.");
 });
 
@@ -243,7 +244,7 @@ test("a note explains that utilization excludes throttled requests", () => {
     },
     spike(4, 3600),
   );
-  expect(marks[1]?.utilization).toBeCloseTo(200 / 1000, 2);
+  expect(marks[2]?.utilization).toBeCloseTo(200 / 1000, 2);
   expect(notes).toContain("Downstream utilization excludes the requests throttled by fn.");
 });
 
@@ -375,4 +376,16 @@ users 1000/s -> lb (load balancer) x3 -> api x6
 staff (client) 10/s -> billing (service) x1`);
   const answer = runToEnd(answerQuestion(solve(design), { type: "failure", effects: [{ ...zoneDown, forMs }] }));
   expect(answer.ok && answer.value.reason).toMatch(reason);
+});
+
+test("a backlog that shrinks before the outage ends says how much is left to drain", () => {
+  const effects = [
+    { type: "down", target: "worker", forMs: 100_000 },
+    { type: "traffic", amount: 1.5, atMs: 100_000, forMs: 100_000 },
+  ] as const;
+  // 10,000 messages arrive in the outage. 50/s are spare until the end, and then 100/s.
+  const { lists } = answerOf(pipeline(serves(200)), ...effects);
+  expect(lists.find(({ title }) => title === "Backlogs")?.items[0]?.text).toMatch(
+    /up to 10,000 messages in queue, 5,000 at the end, empty 50\ss after/,
+  );
 });

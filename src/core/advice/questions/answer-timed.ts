@@ -187,13 +187,14 @@ function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[]
     ),
     ...list(
       "Backlogs",
-      backlogs.map(({ node, broker, peak, recoveryMs }) => {
+      backlogs.map(({ node, broker, peak, atEnd, recoveryMs }) => {
+        const left = atEnd > 0 && atEnd < 0.9 * peak ? `${count(atEnd)} at the end, ` : "";
         const end =
           recoveryMs === null
             ? "never drains"
             : recoveryMs === 0
               ? `drains within the ${duration(impact.durationMs)}`
-              : `empty ${duration(recoveryMs)} after it ends`;
+              : `${left}empty ${duration(recoveryMs)} after it ends`;
         return `${nodeName(design, node)}: up to ${count(peak)} ${broker === undefined ? "requests" : broker === node ? "messages" : `messages in ${nodeName(design, broker)}`}, ${end}`;
       }),
     ),

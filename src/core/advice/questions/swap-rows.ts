@@ -30,7 +30,7 @@ type Reading = readonly [text: string, badness: number];
 
 function readThroughput({ report }: SolvedState): Reading {
   const perSecond = maxThroughputOf(report) ?? (unlimitedUpTo(report) === null ? Number.NaN : Number.MAX_VALUE);
-  return [formatMaxThroughput(report), -perSecond];
+  return [perSecond === 0 ? "Misses SLO at any load" : formatMaxThroughput(report), -perSecond];
 }
 
 function readLatency(id: string): (state: SolvedState) => Reading {

@@ -145,7 +145,7 @@ export function* timedFixes(
   return {
     fixes: priced.map(({ node, title, detail, edit }) => ({ node, title, detail, edit })),
     fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
-    notes: [...describeNextLimit(effects, best, isHarmed(best)), ...total],
+    notes: [...describeNextLimit(effects, best, isHarmed(best), " after the fixes"), ...total],
   };
 }
 
@@ -305,12 +305,15 @@ function describeNextLimit(
   effects: readonly ScenarioEffect[],
   result: TimedResult,
   isHarmed: boolean,
+  when = "",
 ): readonly string[] {
   const { normal, impact, failovers } = result;
   const [overloaded] = overloadedBy(result);
   const late = impact.scaled.find(({ node }) => node === impact.backlogs[0]?.node);
   const failover = maxBy([...failovers], ([, ms]) => ms);
-  const limit = (id: string, text: string): readonly string[] => [`Next limit: ${nodeName(normal.design, id)} ${text}`];
+  const limit = (id: string, text: string): readonly string[] => [
+    `Next limit${when}: ${nodeName(normal.design, id)} ${text}`,
+  ];
   const reaches = ({ demandUtilization }: NodeLoad): string =>
     `reaches ${formatPercent(demandUtilization, { digits: 2 })} utilization.`;
   if (overloaded && isSlowed(effects, overloaded.id)) return limit(overloaded.id, reaches(overloaded));
@@ -328,6 +331,6 @@ function describeNextLimit(
     return limit(failover[0], `takes ${formatDurationMs(failover[1])} to fail over.`);
   const [next] = busierIn(result);
   return next && next.demandUtilization >= minLimitUtilization
-    ? [`Closest to its limit: ${nodeName(normal.design, next.id)} ${reaches(next)}`]
+    ? [`Closest to its limit${when}: ${nodeName(normal.design, next.id)} ${reaches(next)}`]
     : [];
 }

@@ -3,11 +3,12 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import type { FluidNetwork } from "#src/core/transient/fluid-network.ts";
 import { RequestLog } from "#src/core/transient/request-log.ts";
 import { isMoreLoad } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { descending, idsOf, indexById, unique } from "#src/core/util/collections.ts";
-import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import { descending, idsOf, indexById, sum, unique } from "#src/core/util/collections.ts";
+import { formatCount, formatMultiple, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { nodeWaitsFor } from "#src/core/what-if/waits-for.ts";
 
@@ -59,7 +60,13 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
   const next = new Set(overloadedBy(result).map(({ id }) => ownerId(id)));
   const usualLog = new RequestLog().add(normalNetwork, 1);
   const late = lateFleets(result);
+  const sources = settled.compiled.model.journeyIds.map((id) => resolved.design.journeys.get(id)?.source);
   return withReplicaLoads(settled.loads()).flatMap(({ id, demandUtilization, blockedBy, limitBasis }): AnswerMark[] => {
+    // A client's card shows its normal rate.
+    const sentIn = ({ offered }: FluidNetwork): number => sum(offered.filter((_, index) => sources[index] === id));
+    const multiple = sentIn(result.network) / sentIn(normalNetwork);
+    if (multiple > 1.05)
+      return [{ node: id, role: "changed", label: `${formatMultiple(multiple)} traffic`, utilization: null }];
     const node = resolved.nodeById.get(id);
     if (node === undefined || node.serving === null || ownerId(id) !== id) return [];
     const fleet = fleets.find((each) => each.node === id);
