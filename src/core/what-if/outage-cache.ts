@@ -1,5 +1,5 @@
-import { outgoingEdges, type ResolvedDesign, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
-import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
+import { outgoingEdges, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { appendTo, getOrCreate, isObject } from "#src/core/util/collections.ts";
@@ -7,7 +7,7 @@ import { noImpact } from "./assess-outage.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
-import { journeyGroupsOf } from "./scenario-analysis.ts";
+import { journeyGroupsOf, targetedNodes } from "./scenario-analysis.ts";
 
 /** Describes part of a design without IDs or names, for use as a cache key. Equal `text` means identical behavior. */
 interface CanonicalForm {
@@ -43,7 +43,7 @@ export class OutageCache {
       return solve();
     }
     const groups = journeyGroupsOf(this.#baseline.analysis);
-    const touched = touchedNodes(resolved, outage.target);
+    const touched = targetedNodes(this.#baseline.analysis, [outage]);
     // An outage of nodes that no journey visits has no impact.
     if (!touched.some((node) => groups.isVisited(node))) return noImpact(outage);
     const subgraph = groups.subdesignFor(touched);
@@ -62,12 +62,6 @@ export class OutageCache {
     const names = new Map(known.ids.map((id, index) => [id, ids[index] ?? id]));
     return known.consequence === null ? null : remapIds(known.consequence, outage, (id) => names.get(id) ?? id);
   }
-}
-
-function touchedNodes({ nodes, edges, design }: ResolvedDesign, target: string): readonly number[] {
-  const edge = edges.find((candidate) => candidate.edge.id === target);
-  if (edge !== undefined) return [edge.source.index, edge.target.index];
-  return nodes.flatMap(({ node, index }) => (isTargetedBy(design, node, target) ? [index] : []));
 }
 
 function canonicalize(design: Design, { down, errorRatio, cutEdges }: ScenarioState): CanonicalForm {

@@ -39,7 +39,10 @@ export function analysisWithEffects(
 }
 
 /** Returns the indexes of the nodes that the effects apply to. */
-export function targetedNodes(analysis: PreparedAnalysis, effects: readonly ScenarioEffect[]): readonly number[] {
+export function targetedNodes(
+  analysis: PreparedAnalysis,
+  effects: readonly Pick<ScenarioEffect, "target">[],
+): readonly number[] {
   const { state, resolved } = analysis.compiled;
   return effects.some(({ target }) => target === undefined)
     ? resolved.nodes.map(({ index }) => index)

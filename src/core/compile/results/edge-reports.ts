@@ -1,6 +1,7 @@
 import type { CallBytes } from "#src/core/design/call-bytes.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
+import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type {
@@ -94,36 +95,43 @@ function isBypassed({ edges, outgoing }: ResolvedDesign, caller: ResolvedNode, c
   return caller !== cache && outgoing[caller.index]?.some(isLookup) === false && edges.some(isLookup);
 }
 
-/** Attempts per second on an edge, across all journeys. */
-export function edgeCallRate({ callsOfEdge }: CompiledDesign, solution: Solution, edge: number): number {
-  return sumBy(callsOfEdge[edge] ?? [], (call) => solution.calls[call]?.attemptsPerSecond ?? 0);
+/** Attempts per second on an edge, across all journeys. `weightOf` gives an amount per attempt instead of 1. */
+export function edgeCallRate(
+  { callsOfEdge, model }: CompiledDesign,
+  solution: Solution,
+  edge: number,
+  weightOf: (routine: Routine | undefined) => number = () => 1,
+): number {
+  return sumBy(callsOfEdge[edge] ?? [], (call) => {
+    const weight = weightOf(calledRoutine(model, call));
+    return weight && weight * (solution.calls[call]?.attemptsPerSecond ?? 0);
+  });
 }
 
 /** Payloads per second on an edge. Counts each call in a round trip and each record in a batch. */
 export function edgePayloadRate(
-  { callsOfEdge, model }: CompiledDesign,
+  compiled: CompiledDesign,
   solution: Solution,
   edge: number,
   operation?: "read" | "write",
 ): number {
-  const callsIn = (call: number): number => {
-    const routine = calledRoutine(model, call);
-    return operation === undefined || operation === routine?.operation ? payloadsOf(routine) : 0;
-  };
-  return sumBy(callsOfEdge[edge] ?? [], (call) => callsIn(call) * (solution.calls[call]?.attemptsPerSecond ?? 0));
+  return edgeCallRate(compiled, solution, edge, (routine) =>
+    operation === undefined || operation === routine?.operation ? payloadsOf(routine) : 0,
+  );
 }
 
 export function edgeByteRate(
-  { callsOfEdge, model }: CompiledDesign,
+  compiled: CompiledDesign,
   solution: Solution,
   edge: ResolvedEdge,
   direction: keyof CallBytes = "total",
 ): number {
-  return sumBy(callsOfEdge[edge.index] ?? [], (call) => {
-    const routine = calledRoutine(model, call);
-    const bytes = payloadSizeOf(edge, routine)[direction];
-    return bytes && bytes * payloadsOf(routine) * (solution.calls[call]?.attemptsPerSecond ?? 0);
-  });
+  return edgeCallRate(
+    compiled,
+    solution,
+    edge.index,
+    (routine) => payloadSizeOf(edge, routine)[direction] * payloadsOf(routine),
+  );
 }
 
 /** Calls per second on an edge that fail after all retries. */

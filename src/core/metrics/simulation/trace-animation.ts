@@ -86,17 +86,13 @@ class LegScheduler {
     const first = this.#spans[childIndexes[0] ?? -1];
     const last = maxOf(childIndexes, (child) => this.#endOf(this.#spans[child] ?? span), span.startMs);
     const end = this.#endOf(span);
-    const arrivalTime = from + Math.max((first?.startMs ?? end) - span.startMs, this.#minLegMs.edge);
     const { edge, failed } = span;
-    if (edge !== null)
-      this.legs.push({ at: { type: "edge", id: edge, isReturn: false }, failed, from, until: arrivalTime });
+    const arrivalTime = this.#travel(edge, false, failed, from, (first?.startMs ?? end) - span.startMs);
     if (first === undefined) return arrivalTime;
     const returnTime = this.#layOutChildren(childIndexes, first.startMs, arrivalTime);
     // There's no return leg for an async message or after the caller times out.
     if (span.type === "message" || last > end || edge === null) return returnTime;
-    const until = returnTime + Math.max(end - last, this.#minLegMs.edge);
-    this.legs.push({ at: { type: "edge", id: edge, isReturn: true }, failed, from: returnTime, until });
-    return until;
+    return this.#travel(edge, true, failed, returnTime, end - last);
   }
 
   #layOutInside(index: number, span: SimulatedSpan, from: number): number {
@@ -140,12 +136,14 @@ class LegScheduler {
   #layOutCall(index: number, span: SimulatedSpan, network: NetworkTime, from: number): number {
     const edge = this.#edgeBetween(this.#spans[span.parent]?.node ?? "", span.node);
     if (edge === null) return this.layOut(index, from + network.beforeMs) + network.afterMs;
-    const arrivalTime = from + Math.max(network.beforeMs, this.#minLegMs.edge);
-    const { failed } = span;
-    this.legs.push({ at: { type: "edge", id: edge, isReturn: false }, failed: false, from, until: arrivalTime });
-    const returnTime = this.layOut(index, arrivalTime);
-    const until = returnTime + Math.max(network.afterMs, this.#minLegMs.edge);
-    this.legs.push({ at: { type: "edge", id: edge, isReturn: true }, failed, from: returnTime, until });
+    const arrivalTime = this.#travel(edge, false, false, from, network.beforeMs);
+    return this.#travel(edge, true, span.failed, this.layOut(index, arrivalTime), network.afterMs);
+  }
+
+  /** Schedules a leg along an edge, if there is one. Returns its end time. */
+  #travel(id: string | null, isReturn: boolean, failed: boolean, from: number, ms: number): number {
+    const until = from + Math.max(ms, this.#minLegMs.edge);
+    if (id !== null) this.legs.push({ at: { type: "edge", id, isReturn }, failed, from, until });
     return until;
   }
 
