@@ -5,6 +5,7 @@ import { cardAppearance } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -57,6 +58,21 @@ describe("displayed utilization", () => {
     expect(rowsAt(1500).find(({ id }) => id === "worker")?.saturatesAtPerSecond).toBeNull();
     for (const { utilization, saturatesAtPerSecond } of rowsAt(1500))
       if (saturatesAtPerSecond !== null) expect(utilization * saturatesAtPerSecond).toBeCloseTo(1500, 0);
+  });
+
+  it("names the bottleneck if the answer leads with another overload, which fails requests", () => {
+    const { design, report } = analyzeSketch(
+      "users writes 300/s -> api -> stripe\napi -> sqs -> worker x1 (capacity 10/s)",
+    );
+    expect(formatLead(design, report)).toMatch(/^Stripe is overloaded.*Worker saturates first/);
+  });
+
+  it("counts whole partitions in the instances that a consumer needs", () => {
+    const { report } = analyzeSketch(
+      "users writes 2400/s -> events (kafka, 12 partitions) -> worker x6 (capacity 500/s)",
+    );
+    // With 7 to 11 instances, the busiest still has two partitions.
+    expect(report.nodes.find(({ id }) => id === "worker")?.instancesNeeded).toBe(12);
   });
 
   it("blames a worker that has too few threads to keep its database busy", () => {

@@ -55,8 +55,10 @@ export function withUniqueNumbers<Report extends object>(report: Report) {
   const pathOf = new Map<number, string>();
   const copyOf = (value: unknown, path: string): unknown => {
     if (typeof value === "number") {
-      pathOf.set(pathOf.size + 1, path);
-      return pathOf.size;
+      // With the fraction, a metric that adds or subtracts fields can't equal another field by chance.
+      const unique = pathOf.size + 1 + 1 / Math.PI;
+      pathOf.set(unique, path);
+      return unique;
     }
     if (Array.isArray(value)) return value.map((item) => copyOf(item, `${path}[]`));
     if (typeof value !== "object" || value === null) return value;

@@ -5,6 +5,8 @@ import type { SaturationPointReport } from "#src/core/results/analysis-report.ts
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
 import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./text/utilization-text.ts";
@@ -18,8 +20,8 @@ export interface BottleneckRow {
   readonly state: LoadState;
   /** The name of the overloaded component that this one waits for. Show it instead of the utilization. */
   readonly blockedBy?: string;
-  /** True if the utilization is lower than the saturation point implies, while a rate limit rejects requests. */
-  readonly isRelieved: boolean;
+  /** The higher utilization that the saturation point implies, if a rate limit's rejections lower the actual one. */
+  readonly unthrottledUtilization: number | null;
   /** The total request rate at which the component saturates. Null if it's unknown, or if it assumes other traffic. */
   readonly saturatesAtPerSecond: number | null;
 }
@@ -44,7 +46,7 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
       ...(node === undefined
         ? { state: utilizationState(utilization) }
         : statusOf(design, { ...node, demandUtilization: utilization })),
-      isRelieved,
+      unthrottledUtilization: isRelieved ? report.load / point.load : null,
       saturatesAtPerSecond: isUnknown ? null : point.load * peakRate,
     };
   });
@@ -98,8 +100,16 @@ export function describeBottlenecks(
   if (withoutScaling !== "") sentences.push(withoutScaling);
   const rows = bottleneckRows(design, report, count);
   const rejecting = firstRejecting(report);
-  if (rejecting !== undefined && rows.some(({ isRelieved }) => isRelieved))
-    sentences.push(`Utilization excludes the requests that ${nodeName(design, rejecting.node)} rejects.`);
+  const relieved = rows.flatMap(({ id, unthrottledUtilization }) =>
+    unthrottledUtilization === null
+      ? []
+      : `${nodeName(design, id)} would be at ${formatUtilization(unthrottledUtilization)}`,
+  );
+  if (rejecting !== undefined && relieved.length > 0)
+    sentences.push(
+      `Utilization excludes the requests that ${nodeName(design, rejecting.node)} rejects.`,
+      `With them, ${joinWithAnd(relieved)}.`,
+    );
   const victims = rows.filter(({ blockedBy }) => blockedBy !== undefined);
   sentences.push(...victims.map(({ id, blockedBy }) => `${nodeName(design, id)} is blocked by ${blockedBy}.`));
   const blocked = firstToSaturate(report, count).find(({ waitsFor }) => waitsFor !== undefined);

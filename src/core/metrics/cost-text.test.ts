@@ -43,5 +43,18 @@ test.each([
 ])("the cost at twice %i req/s says whether it includes fixing an overload", (rate, label, isOverloaded) => {
   const analysis = prepareAnalysis(sketchFrom(`users ${rate}/s -> api x1 (capacity 100/s)`), catalog);
   const tile = doubledCostTile(reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1));
-  expect([tile.label, tile.description?.includes("current overload")]).toEqual([label, isOverloaded]);
+  expect([tile.label, tile.detail.includes("today's overload")]).toEqual([label, isOverloaded]);
+});
+
+test("the cost at twice the load separates the instances that an overload already needs", () => {
+  const costOf = (instances: number) => {
+    const analysis = prepareAnalysis(sketchFrom(`users 700/s -> api x${instances} (capacity 100/s)`), catalog);
+    return reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1);
+  };
+  const [overloaded, sized] = [costOf(1), costOf(10)];
+  expect(overloaded.cost.catchUpMonthlyCost).toBeCloseTo(
+    Number(sized.cost.monthlyTotal) - Number(overloaded.cost.monthlyTotal),
+  );
+  expect(doubledCostTile(overloaded).detail).toContain("today's overload needs $");
+  expect(doubledCostTile(sized).detail).not.toContain("overload");
 });

@@ -249,6 +249,7 @@ describe("bottlenecks", () => {
       ["c", null],
     ]);
     expect(describeBottlenecks(design, report, 4)).toContain("Utilization excludes the requests that gateway rejects.");
+    expect(describeBottlenecks(design, report, 1).join(" ")).toMatch(/With them, a would be at 1,670%/);
   });
 
   test("explain a caller that saturates by blocking on the bottleneck", () => {

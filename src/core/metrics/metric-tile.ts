@@ -44,18 +44,23 @@ export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
 
 /** Returns the tile for the monthly cost at twice the report's load. */
 export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
-  const { monthlyTotal, doubledMonthlyTotal } = cost;
+  const { monthlyTotal, doubledMonthlyTotal, catchUpMonthlyCost } = cost;
   const label = verdict.overloaded ? "Resized for 2× traffic" : "At 2× traffic";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
   const digits = doubledCostDigits(cost);
   const extra = doubledMonthlyTotal - monthlyTotal;
+  const catchUp =
+    catchUpMonthlyCost >= 1
+      ? `, of which today's overload needs ${formatMoney(catchUpMonthlyCost, { digits: estimateDigits })}`
+      : "";
   return {
     label,
     value: formatMoney(doubledMonthlyTotal, { digits }),
     unit: costQualifier(cost),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: extra > 0 ? `${formatMoney(extra, { digits: estimateDigits })} more per month` : "Same cost",
-    description: `Includes the usage, data growth, and instances that twice the load needs${verdict.overloaded ? ", and any instances that the current overload already needs" : ""}. Components that can't scale out keep their size.`,
+    detail: extra > 0 ? `${formatMoney(extra, { digits: estimateDigits })} more per month${catchUp}` : "Same cost",
+    description:
+      "Includes the usage, data growth, and instances that twice the load needs. Components that can't scale out keep their size.",
   };
 }

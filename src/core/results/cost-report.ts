@@ -19,6 +19,8 @@ export interface CostReport {
   readonly peakFactor: number;
   /** Cost at twice the load, with enough instances to meet the utilization target. */
   readonly doubledMonthlyTotal: number | null;
+  /** The part of the increase that only brings today's load within the target. 0 without an overload. */
+  readonly catchUpMonthlyCost: number;
   readonly lines: readonly CostLine[];
   /** One for each component whose billing mode, such as Spot, isn't modeled. */
   readonly warnings?: readonly string[];

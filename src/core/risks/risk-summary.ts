@@ -52,7 +52,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.calls-in-turn": () => "Every delay is multiplied by the call count",
   "structure.data-dies-with-instance": () => "No other copy of the data exists",
   "structure.data-outgrows-memory": (read) =>
-    read("daysToFull") === 0 ? "It's already full" : `Full in ${formatTimeToFull(read)}`,
+    read("daysToFull") === 0 ? "Its data already needs more memory than it has" : `Full in ${formatTimeToFull(read)}`,
   "structure.dual-write": () => "A failed write isn't rolled back in the other",
   "structure.duplicate-charge": (read) =>
     `About ${formatNumber(read("duplicatesPerDay"), { digits: 2 })} duplicate charges per day`,

@@ -1,8 +1,14 @@
 import { expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import type { RiskTier } from "#src/core/risks/rank-findings.ts";
+import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { findingsByTier } from "#tests/support/findings-by-tier.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import {
   client,
   type DesignText,
@@ -216,4 +222,23 @@ it("excludes optional calls from a synchronous chain", () => {
   const edges = text.edges.map(([from, to], index): EdgeText => [from, to, index === 4 ? { optional: true } : {}]);
   expect(findRisk(text, "structure.synchronous-chain")).toBeDefined();
   expect(findRisk({ ...text, edges }, "structure.synchronous-chain")).toBeUndefined();
+});
+
+const reportOfSketch = (design: Design) => fullReportAt(solve(design).analysis, catalog, 1);
+
+it("never blames a chain for more downtime than its journey has, if a replica takes over", () => {
+  const report = reportOfSketch(
+    sketchFrom(`design (3 zones)
+users writes 10/s -> alb -> api x3 -> db (mysql) with 1 read replica
+api -> maps (external) 99.9%, erp (external) 99.9%`),
+  );
+  const { evidence } = report.risks.find(({ rule }) => rule === "structure.synchronous-chain") ?? {};
+  const best = Math.max(...report.journeys.map(({ availability }) => availability));
+  expect(evidence?.["availabilityTogether"]).toBeCloseTo(best, 6);
+});
+
+it("says that a working set has outgrown the memory, and not that the database is full", () => {
+  const report = reportOfSketch(sketchFrom("users 100/s -> api -> db (postgres, db.r6g.xlarge) with 300 GB of data"));
+  const risk = report.risks.find(({ rule }) => rule === "structure.data-outgrows-memory") ?? expect.unreachable();
+  expect(`${risk.title}. ${summarizeRisk(risk)}`).toMatch(/has outgrown its memory\. .* needs more memory/);
 });

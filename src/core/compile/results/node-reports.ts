@@ -5,7 +5,12 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
-import { countAtTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import {
+  countAtTarget,
+  recommendSkewedInstances,
+  saturates,
+  utilizationTarget,
+} from "#src/core/engine/sizing/sizing-policy.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
@@ -297,7 +302,12 @@ function computeInstancesNeeded(
   const limited = node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true ? limitUtilization * instances : 0;
   const utilization = Math.max(busy ?? station.offeredUtilization * instances, limited) / instances;
   if (!Number.isFinite(utilization)) return { instancesNeeded: null };
-  const instancesNeeded = countAtTarget(utilization * instances);
+  const { isBuffered, skewAt } = fleet;
+  // Consumers get whole partitions, so one more instance may not relieve the busiest.
+  const forPartitions = isBuffered
+    ? recommendSkewedInstances((utilization * instances) / skewAt(instances), skewAt, { needsSpare: false })
+    : null;
+  const instancesNeeded = forPartitions ?? countAtTarget(utilization * instances);
   const withOneDown = fleet.utilizationWithOneDown(utilization, node.serving?.instances ?? 1);
   return instancesNeeded > instances || saturates(withOneDown)
     ? { instancesNeeded, instancesRecommended: fleet.recommend(utilization, instances) }

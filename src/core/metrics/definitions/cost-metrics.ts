@@ -86,6 +86,12 @@ export const costMetrics = metricsOf<Costs>()({
     // The lines are at today's load.
     breakdown: () => [],
   },
+  catchUpMonthlyCost: {
+    title: "extra monthly cost of the instances that today's load needs",
+    unit: "money",
+    formula: "The cost with enough instances to keep every component at or below 70% utilization − the monthly cost",
+    exactness: quantityTimesPrice,
+  },
 });
 
 const unitOf = ({ resource, unit }: CostLine): string =>

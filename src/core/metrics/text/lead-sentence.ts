@@ -123,10 +123,12 @@ function overloadAnswer(design: Design, report: HeadlineReport, cause: NodeHeadl
   const node = ownerId(cause.id);
   const others = overloadedComponents(report).filter((id) => id !== node);
   const timeout = report.verdict.overloadTimeout;
+  const first = others.find((id) => id === bottleneckOf(report));
   const notes = [
     timeout && cause.saturated && `Its queue grows until requests fail. ${formatTimeout(design, timeout)}.`,
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
+    first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
   ];
   return {
     tone: "over",

@@ -38,7 +38,9 @@ export const synchronousChain: StructuralRule = {
   check: ({ design }) =>
     design.journeys.flatMap((journey) => {
       const nodes = requiredNodes(design.nodes, journey);
-      const combinedAvailability = nodes.reduce((product, { metrics }) => product * metrics.availability, 1);
+      const ifIndependent = nodes.reduce((product, { metrics }) => product * metrics.availability, 1);
+      // A component's own uptime leaves out a failover to its replicas, which the journey's availability includes.
+      const combinedAvailability = Math.max(ifIndependent, journey.availability);
       const weakest = minBy(nodes, (item) => item.metrics.availability);
       if (nodes.length < minChainLength || weakest === undefined) return [];
       const slo = availabilityTargetOf(design, journey.definition);

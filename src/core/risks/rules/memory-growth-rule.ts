@@ -38,7 +38,7 @@ export const memoryGrowthRule = nodeRule({
       // Assumes one outage, which lasts until an operator adds memory.
       budgetImpact: fails((minutesToShedLoad * 365) / Math.max(365, horizonDays)),
       ...((isAssumed || isHotDataAssumed) && { maxSeverity: "low" }),
-      title: `${name} outgrows its memory${isAssumed ? " if every write adds data" : ""}`,
+      title: `${name} ${daysToFull === 0 ? "has outgrown" : "outgrows"} its memory${isAssumed ? " if every write adds data" : ""}`,
       evidence: {
         daysToFull,
         memoryBytes,

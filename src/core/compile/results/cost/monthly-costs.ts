@@ -65,19 +65,20 @@ export function costsAt(
   const lines = [...nodeItems, ...edgeItems].flat();
   const monthlyTotal = sumCosts(lines);
   const warnings = billingWarnings(compiled.resolved);
-  const doubledTotal = (): number => {
-    const grown = doubledGrowth(growth);
-    const doubled = usageByNode.flatMap(({ node, month }) =>
+  const resizedTotal = (multiple: number, grown: GrowthReport): number => {
+    const resized = usageByNode.flatMap(({ node, month }) =>
       costOfMonth(node, {
-        ...doubledUsage(node, month, stationResultOf(compiled, solution, node.index)),
+        ...resizedUsage(node, month, stationResultOf(compiled, solution, node.index), multiple),
         ...billedStorage(node, grown, design),
       }),
     );
     for (const { resource, quantity, ...item } of listEdgeItems.flat()) {
       if (resource !== null && quantity !== null)
-        doubled.push(pricedCostItem(prices, item, { resource, quantity: 2 * quantity, paidFor: "use" }, item.vendor));
+        resized.push(
+          pricedCostItem(prices, item, { resource, quantity: multiple * quantity, paidFor: "use" }, item.vendor),
+        );
     }
-    return sumCosts(doubled.map(createVolumePricer(prices, doubled))) ?? 0;
+    return sumCosts(resized.map(createVolumePricer(prices, resized))) ?? 0;
   };
   const costByJourney = once(() => journeyCosts(compiled, solution, visits, nodeItems, edgeItems));
 
@@ -90,7 +91,10 @@ export function costsAt(
       isLowerBound: warnings.length === 0 && lines.some(({ monthlyCost }) => monthlyCost === null),
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,
-      doubledMonthlyTotal: monthlyTotal === null ? null : doubledTotal(),
+      doubledMonthlyTotal: monthlyTotal === null ? null : resizedTotal(2, doubledGrowth(growth)),
+      catchUpMonthlyCost: served.stations.some(({ saturated }) => saturated)
+        ? resizedTotal(1, growth) - (monthlyTotal ?? 0)
+        : 0,
       lines,
       ...(warnings.length > 0 && { warnings }),
     },
@@ -118,23 +122,28 @@ export function costsAt(
   };
 }
 
-/** Returns the monthly usage at twice the traffic, with enough instances to stay within the utilization target. */
-function doubledUsage(node: ResolvedNode, month: MonthlyUsage, station: StationResult | undefined): MonthlyUsage {
+/** Returns the monthly usage at a multiple of the traffic, with enough instances to stay within the utilization target. */
+function resizedUsage(
+  node: ResolvedNode,
+  month: MonthlyUsage,
+  station: StationResult | undefined,
+  multiple: number,
+): MonthlyUsage {
   const instances = station === undefined ? 0 : (instancesInUse(node, station) ?? 0);
   const { offeredUtilization: busy = 0, arrivalsPerSecond = 0 } = station ?? {};
   const quotas = (node.quotas ?? []).map((quota) => quotaUtilization(quota, arrivalsPerSecond, busy));
-  const needed = instances && countAtTarget(2 * Math.max(busy, ...quotas) * instances);
+  const needed = instances && countAtTarget(multiple * Math.max(busy, ...quotas) * instances);
   const canGrow = (node.kind.fixedInstances === undefined || quotas.length > 0) && Number.isFinite(needed);
   const isScaling = node.serving?.autoscaling !== undefined;
-  const scaled = instancesPaidFor(node, (2 * month.busySeconds) / secondsPerMonth);
+  const scaled = instancesPaidFor(node, (multiple * month.busySeconds) / secondsPerMonth);
   return {
     ...month,
     instances: isScaling ? scaled : canGrow ? Math.max(month.instances, needed) : month.instances,
-    reads: 2 * month.reads,
-    writes: 2 * month.writes,
-    bytes: month.bytes === null ? null : 2 * month.bytes,
-    connections: 2 * (month.connections ?? 0),
-    busySeconds: 2 * month.busySeconds,
+    reads: multiple * month.reads,
+    writes: multiple * month.writes,
+    bytes: month.bytes === null ? null : multiple * month.bytes,
+    connections: multiple * (month.connections ?? 0),
+    busySeconds: multiple * month.busySeconds,
   };
 }
 
