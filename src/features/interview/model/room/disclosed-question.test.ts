@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { deepDiveQuestion } from "../deep-dives/branches.ts";
 import { loadModelAnswer } from "../questions/load-model-answer.ts";
+import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
 import type { Question } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
@@ -50,4 +51,14 @@ test("a take-home copy has the deep dive prompts, but no answer key", () => {
 test("a remote candidate receives the roles only from the Design phase on", () => {
   expect(receivedAfter().roles).toBeUndefined();
   expect(receivedAfter({ type: "phase", phase: "draw" }).roles).toEqual(question.roles);
+});
+
+test("an interview that ends during Scope discloses the roles, rates, and SLOs that the review needs", () => {
+  expect(receivedAfter().board).not.toEqual(question.board);
+  expect(receivedAfter({ type: "end" })).toMatchObject({ roles: question.roles, board: question.board, expects: [] });
+});
+
+test("a remote candidate's diagram for a custom prompt is a sketch from the start", () => {
+  const custom = { ...chat, question: { ...promptQuestion("Lockers", "Design parcel lockers."), ...openSketch } };
+  expect(disclosedQuestion(custom, roundOf([])).roles).toEqual([]);
 });

@@ -9,11 +9,13 @@ import { currentSpec } from "../round/requirement-changes.ts";
 import { answerForTopic, withheldPlaceholder } from "../round/topics.ts";
 import { disclosedDesign } from "../steps/disclosures.ts";
 
+const isEvaluated = ({ curveballs, endedAtMs }: Round): boolean => curveballs.size > 0 || endedAtMs !== null;
+
 /**
  * Returns the subset of the question that a remote candidate may see: the prompt, clients, and journeys, and the
  * facts that are due. Deep dives and failures arrive only as events.
  * The candidate's machine checks the design, so the design step discloses the
- * roles and their values, and the first curveball discloses all rates and SLOs.
+ * roles and their values, and the first curveball or the end discloses those and all rates and SLOs.
  */
 export function disclosedQuestion(recording: Recording, round: Round): Question {
   const { question } = recording;
@@ -27,7 +29,7 @@ export function disclosedQuestion(recording: Recording, round: Round): Question 
     return [[topic, { says: round.topics.has(topic) ? says : withheldPlaceholder, ...(sets && { sets }) }] as const];
   });
   const { requirements, journeys } = disclosedDesign(recording, round);
-  const isFullyDisclosed = "template" in board || round.curveballs.size > 0;
+  const isFullyDisclosed = "template" in board || isEvaluated(round);
   return {
     ...shared,
     board: isFullyDisclosed ? board : { requirements, nodes: board.nodes, journeys: [...journeys.values()] },
@@ -66,7 +68,9 @@ function onlyPrompts({ deepDives }: ModelAnswer): ModelAnswer {
 
 function withoutAnswers(question: Question, round: Round): Question {
   const { format, version, id, kind, title, asks, levels, board, roles, paths } = question;
-  const hasStartedDesign = round.curveballs.size > 0 || round.phaseSpans.some(({ phase }) => phase !== "ask");
+  // An empty list gives nothing away, and without it the diagram wouldn't be read as a sketch.
+  const sharesRoles =
+    roles?.length === 0 || isEvaluated(round) || round.phaseSpans.some(({ phase }) => phase !== "ask");
   return {
     ...{ format, version, id, kind, title, asks, levels, board },
     facts: Object.fromEntries(
@@ -80,7 +84,7 @@ function withoutAnswers(question: Question, round: Round): Question {
     followUps: [],
     traps: [],
     // The conditions are withheld, so `extras` also lists the roles that they expect.
-    ...(hasStartedDesign && roles && { roles, ...(paths && { paths }), extras: [...expectedRolesOf(question)] }),
+    ...(sharesRoles && roles && { roles, ...(paths && { paths }), extras: [...expectedRolesOf(question)] }),
   };
 }
 
