@@ -52,3 +52,23 @@ test("a provider that is assumed to have no limit shows its rate, but no utiliza
     bar: null,
   });
 });
+
+test.each([
+  ["wide-column-store", { instances: 3 }, /^3.nodes(?!, sized up)/],
+  ["wide-column-store", { instances: 9 }, /^3.nodes, sized up$/],
+  ["document-store", { standbys: 1 }, /^Standby assumed$/],
+])("a %s that's evaluated with %j says what differs from the diagram", (kindId, sized, caption) => {
+  const node = { id: "readings", kind: kindId };
+  const kind = catalog.get(node.kind) ?? expect.unreachable();
+  const designWith = (settings = {}) => ({ ...emptyDesign(), nodes: new Map([[node.id, { ...node, settings }]]) });
+  const state: Partial<SessionState> = {
+    design: designWith(),
+    sizedDesign: designWith(sized),
+    load: 1,
+    headline: null,
+    whatIfEffects: [],
+    nodeMetrics: new Map(),
+  };
+  const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
+  expect(createCardSelector(sources)(state as SessionState).caption).toMatch(caption);
+});

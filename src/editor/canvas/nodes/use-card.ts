@@ -9,11 +9,13 @@ import {
 } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
 import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { factRule, userSettings } from "#src/core/design/guesses.ts";
+import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
@@ -41,16 +43,17 @@ export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
 
 const noLimitCaption = "No limit assumed";
 
-/** Says that the card's metrics assume another rate limit or more instances than the design has, without the count. */
-function resizedCaption(node: DesignNode, sizedDesign: Design | null): string | null {
+/** Says that the card's metrics assume another rate limit, a standby, or more instances than the design has, without the count. */
+function resizedCaption({ node, kind }: CardSources, sizedDesign: Design | null): string | null {
   const { settings, guessed } = sizedDesign?.nodes.get(node.id) ?? node;
   const limit = settings?.["rateLimitPerSecond"];
   if (guessed?.["rateLimitPerSecond"] === factRule) return `Limit ${formatCount(Number(limit))}/s`;
   if (limit !== node.settings?.["rateLimitPerSecond"]) return noLimitCaption;
-  const sized = settings?.["instances"];
+  const [sized, drawn] = [settings?.["instances"], kind.serving(node.settings)?.instances];
+  if (drawn === 1 && settings?.["standbys"] !== node.settings?.["standbys"]) return "Standby assumed";
   if (sized === undefined || sized === node.settings?.["instances"]) return null;
-  const typed = userSettings(node)["instances"];
-  return typeof typed === "number" ? `${formatCount(typed)} typed, sized up` : "Auto-sized";
+  if (isAutoSized(node, kind)) return "Auto-sized";
+  return sized === drawn ? null : `${nodeCaption(node, kind).split(", ")[0]}, sized up`;
 }
 
 /** Returns a selector whose result keeps its identity, and that of its fields, until something visible changes. */
@@ -73,7 +76,7 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     const caption =
       hasMetrics && live === undefined
         ? (whatIfCaption(sizedFor(design, load), catalog, whatIfEffects, id, redaction !== null) ??
-          resizedCaption(node, sizedDesign))
+          resizedCaption(sources, sizedDesign))
         : null;
     const blockerName = metrics?.blockedBy && nodeName(design, metrics.blockedBy);
     const inputs = [blockerName, facts, metrics, reportFacts, isBottleneck, caption];
