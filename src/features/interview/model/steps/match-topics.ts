@@ -96,6 +96,9 @@ function countTerms(terms: string, words: readonly string[]): number {
 export const stemsOf = (text: string): readonly string[] =>
   excluding(tokenize(text.replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, " ")), stopWords).map(stemWord);
 
+export const countSharedStems = (text: string, other: string): number =>
+  stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
+
 /** Returns a text's stems, synonym groups, and counted nouns, by which "how many seats" finds "500 seats". */
 function keysOf(text: string): readonly string[] {
   const words = tokenize(text.replace(/\/s\b/g, " per second"));
@@ -145,8 +148,11 @@ function findInPrompt(text: string, { asks }: Question): string | undefined {
 /** Returns the event that answers a clarifying question. The recording must contain all facts. */
 export function replyTo(text: string, recording: Recording): InterviewEventData {
   const [topic] = matchTopics(text, recording.question);
-  if (topic && answerForTopic(topic, recording.question, specOf(recording)) !== null)
-    return { type: "topic", topic, text };
+  if (topic && knownTopics(recording).includes(topic)) return { type: "topic", topic, text };
   const sentence = findInPrompt(text, recording.question);
   return sentence ? { type: "message", text: sentence, isAutomatic: true } : { type: "assumption", text };
 }
+
+/** Returns the topics that the question has an answer for. */
+export const knownTopics = (recording: Recording): readonly Topic[] =>
+  topics.filter((topic) => answerForTopic(topic, recording.question, specOf(recording)) !== null);

@@ -116,3 +116,62 @@ test.each([
     ),
   ).toEqual(slos);
 });
+
+const ratesIn = (prompt: string, design = blank) =>
+  unansweredJourneys(design, round, [], prompt).map(
+    ({ name, ratePerSecond = 0 }) => `${name} ${Math.round(ratePerSecond)}`,
+  );
+
+test.each([
+  ["20,000 fridges each report a temperature every 10 seconds.", ["Fridges report a temperature 2000"]],
+  ["Design a tracker for 50k buses that send 2 positions every 5 s.", ["Buses that send positions 20000"]],
+  ["Each of 600 meters uploads 3 readings per minute.", ["Meters uploads readings 30"]],
+  ["900 vans each report every 30 seconds to a server in 2 regions.", ["Vans report 30"]],
+  ["Design a shop.\n- 500 searches per second\n- 20 orders per second", ["Searches 500", "Orders 20"]],
+  ["Our 300 resorts scan 4,000 passes per second.", ["Our resorts scan passes 4000"]],
+  ["Design a link shortener with 8.64 million redirects a day.", ["Redirects 100"]],
+  ["Design a link shortener that handles 10,000 requests per second.", ["Read data 9000", "Write data 1000"]],
+  ["Design a wiki. The peak is 2k QPS.", ["Read data 1800", "Write data 200"]],
+  ["Clients load 500 pages/s and post 600 edits per minute.", ["Clients load pages 500", "Post edits 10"]],
+])("a prompt's rates become journeys: %s", (prompt, rates) => {
+  expect(ratesIn(prompt)).toEqual(rates);
+});
+
+test.each([
+  "It stores 5000 TB per day.",
+  "The budget is $90,000 per month.",
+  "Users send 40 messages per day.",
+  "Each driver sends 15 updates per minute.",
+  "Allow 100 requests per minute per user.",
+  "Keep 2 replicas in a second region.",
+  "Drivers report every 4 seconds.",
+])("an amount that isn't the system's traffic is ignored: %s", (prompt) => {
+  expect(ratesIn(prompt)).toEqual(["Read data 100", "Write data 100"]);
+});
+
+test("a single rate goes to the feature that it names, or else is split between all", () => {
+  const design = withText(blank, "Requirements\n- Request a ride\n- Track a driver");
+  expect(ratesIn("Design a ride app that serves 1,000 requests per second.", design)).toEqual([
+    "Request a ride 100",
+    "Track a driver 900",
+  ]);
+  expect(ratesIn("Tracking takes 5,000 requests per second.", design)).toEqual([
+    "Request a ride 100",
+    "Track a driver 5000",
+  ]);
+});
+
+test.each([
+  ["Pages load within 1.5 seconds.", { latencyTargets: [{ percentile: 99, ms: 1500 }] }],
+  ["Keep a p99.9 of 2 s.", { latencyTargets: [{ percentile: 99.9, ms: 2000 }] }],
+  ["Aim for 250 ms at p95.", { latencyTargets: [{ percentile: 95, ms: 250 }] }],
+  ["It needs 99.99% uptime.", { availabilityTarget: 0.9999 }],
+])("an SLO that names no feature applies to all: %s", (prompt, slo) => {
+  expect(unansweredJourneys(blank, round, [], prompt)).toMatchObject([slo, slo]);
+});
+
+test("an availability target goes to the feature that it's about", () => {
+  const prompt = bloodBank.replace(/\.$/, ", with 99.95% availability. 90% of orders are urgent.");
+  const targets = unansweredJourneys(blank, round, [], prompt).map(({ availabilityTarget }) => availabilityTarget);
+  expect(targets).toEqual([0.9995, undefined, undefined]);
+});

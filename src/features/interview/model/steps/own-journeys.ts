@@ -6,9 +6,9 @@ import { limits } from "#src/core/design/limits.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
+import { defaultWriteFraction, isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { findById, indexById } from "#src/core/util/collections.ts";
+import { findById, indexById, sumBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isIn } from "../evaluation/node-queries.ts";
@@ -17,8 +17,9 @@ import { eventsOf, type InterviewEvent } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
 import { listFeatures, quoteNames } from "./features.ts";
 import { clearBest } from "./match-journey.ts";
-import { stemsOf } from "./match-topics.ts";
-import { readEstimates, readValue } from "./read-estimates.ts";
+import { countSharedStems } from "./match-topics.ts";
+import { readEstimates } from "./read-estimates.ts";
+import { listPromptFeatures, readPrompt } from "./read-prompt.ts";
 
 /** The peak rate that's suggested if the notes have none, in req/s. */
 const suggestedRate = 100;
@@ -26,6 +27,9 @@ const maxFeatures = 12;
 const readVerb =
   /\b(?:get|view|read|search|find|see|list|browse|track|check|open|watch|look(?:up)?|show|download)(?:e?s)?\b/i;
 const generalIds = ["read", "write"];
+
+/** Splits a total rate between features. */
+const weightOf = (name: string): number => (readVerb.test(name) ? 1 - defaultWriteFraction : defaultWriteFraction);
 
 export const isGeneral = ({ id }: Journey): boolean => generalIds.includes(id);
 
@@ -37,9 +41,6 @@ export const clientsOf = (design: Design): DesignNode[] =>
 
 const clientOf = ({ nodes }: Design) => [...nodes.values()].find(({ kind }) => kind === "client") ?? defaultClient;
 
-const countSharedStems = (text: string, other: string): number =>
-  stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
-
 /** Guesses who sends a feature's requests, from the names of each client and its services. Data is shared, so it says little. */
 function guessSender(design: Design, { name = "", source }: Journey): string {
   const servicesOf = (id: string) =>
@@ -47,36 +48,6 @@ function guessSender(design: Design, { name = "", source }: Journey): string {
   const score = ({ id }: DesignNode): number =>
     countSharedStems(name, nodeNames(design, [...reachableFrom([id], servicesOf)]).join());
   return clearBest(clientsOf(design), score)?.id ?? source;
-}
-
-const ratePhrase = / ?(\d[\d,.]*(?:[km]\b| thousand| million)?)([a-z ]*?)(?: times)?(?:\/s\b| per second).*/i;
-const clausesOf = (text: string): string[] => text.split(/[.,;]\s| and /);
-
-/** Returns the features that a prompt gives rates for. A single rate is usually the total of several features. */
-function listPromptFeatures(prompt: string): string[] {
-  const features = clausesOf(prompt).flatMap((clause) =>
-    ratePhrase.test(clause) ? clause.replace(ratePhrase, "$2").trim() || [] : [],
-  );
-  return features.length > 1 ? features : [];
-}
-
-/** Returns a feature's rate and latency SLO, as in "Gates scan 4,000 passes per second and open within 300 ms". */
-function readPrompt(prompt: string, feature: string, features: readonly string[]): Partial<Journey> {
-  let facts: Partial<Journey> = {};
-  for (const sentence of prompt.split(/\.\s/)) {
-    // A clause that names no feature is about the previous one. A latency that follows none applies to all.
-    let subject: string | undefined;
-    for (const clause of clausesOf(sentence)) {
-      const named = clearBest(features, (name) => countSharedStems(name, clause));
-      subject = named ?? subject;
-      const ratePerSecond = readValue(ratePhrase.exec(clause)?.[1] ?? "", "per second");
-      const ms = Number(/(?:within|under|below|<|p\d\d\D*) ?(\d+) ?ms\b/i.exec(clause)?.[1]);
-      const percentile = Number(/\bp([5-9]\d(?:\.\d)?)/i.exec(clause)?.[1] ?? 99);
-      if (ratePerSecond && named === feature) facts = { ratePerSecond, ...facts };
-      if (ms && (subject ?? feature) === feature) facts = { ...facts, latencyTargets: [{ percentile, ms }] };
-    }
-  }
-  return facts;
 }
 
 /** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
@@ -95,7 +66,8 @@ function featureJourneys(design: Design, round: Round, prompt = ""): readonly Jo
   const rates = readEstimates(design, wanted);
   const names = wanted.map(({ asks }) => asks);
   return wanted.map(({ id, asks: name }) => {
-    const facts = readPrompt(prompt, name, names);
+    const { facts, totalPerSecond } = readPrompt(prompt, name, names);
+    const share = totalPerSecond && (totalPerSecond * weightOf(name)) / sumBy(names, weightOf);
     return (
       [...design.journeys.values()].find((journey) => journey.id === id || journey.name === name) ?? {
         ...facts,
@@ -103,7 +75,7 @@ function featureJourneys(design: Design, round: Round, prompt = ""): readonly Jo
         name,
         source: clientOf(design).id,
         operation: readVerb.test(name) ? "read" : "write",
-        ratePerSecond: rates.get(id) ?? facts.ratePerSecond ?? suggestedRate,
+        ratePerSecond: rates.get(id) ?? facts.ratePerSecond ?? share ?? suggestedRate,
       }
     );
   });
