@@ -109,6 +109,8 @@ withoutRelay(
     await pressButton(privateArea(interviewer).getByRole("group", { name: /(?<!instance of )API goes down/ }), "Start");
     await expect(componentNode(page, "API")).toContainText("Down");
     await expect(page.locator("[data-pointer]")).toHaveCount(0);
+    await pressButton(page, "Some or all requests fail");
+    await expect(conversation.getByRole("status")).toHaveText(/Fix it on the canvas\.$/);
     await pressButton(interviewer, "End failure");
     await expect(componentNode(page, "API")).not.toContainText("Down");
     await expect(page.locator("[data-outline]")).toHaveCount(0);

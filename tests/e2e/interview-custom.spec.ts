@@ -39,6 +39,7 @@ async function copyForAiReview(page: Page): Promise<string> {
 test("an interviewer starts with their own prompt in four actions", async ({ page, context }) => {
   await page.goto("/#/practice");
   await pressButton(page, "Practice an interview");
+  await expect(button(page, "Interview someone")).toBeVisible();
   await page.getByLabel("Your own prompt").fill(prompt);
   await pressButton(page, "Interview someone");
   await pressButton(page, "Start as interviewer");
@@ -49,6 +50,7 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   await pressButton(page, /^Open the candidate/);
   const candidate = await opened;
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("tablist", { name: "Console" }).getByRole("tab").first()).toHaveText("Risks");
   await listFeatures(candidate, "Drivers can find a spot", "Check in a car");
   await candidate.getByLabel("Peak requests per second").fill("9k");
   await expectAccessible(candidate, "a question about a journey");
@@ -64,6 +66,7 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   expect(await copyForAiReview(page)).toMatch(
     /Parking garage.*journey Check in a car: from Users, writes.*PostgreSQL needs 3.6×/s,
   );
+  await expect(page.getByText("Reference", { exact: true })).toHaveCount(0);
 });
 
 test("a remote candidate defines the journeys of a prompt", { tag: "@prove" }, async ({ page, browser }) => {

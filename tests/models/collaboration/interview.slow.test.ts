@@ -93,6 +93,7 @@ async function startInterview() {
     join("Noor");
     const read = await eventually(() => readRecording(files[0] ?? expect.fail("Not admitted yet")));
     room.leave();
+    if (!isColleague) expect(host.state().isJoining).toBe(true);
     const role = isColleague ? "colleague" : "candidate";
     const membership = { role, ticket, token, isClosed: false, isHandedOver: false, endedMs: null } as const;
     const guest = createParticipant(
@@ -102,6 +103,7 @@ async function startInterview() {
       membership,
     );
     await eventually(() => expect(guest.state().peerId).not.toBeNull());
+    await eventually(() => expect(host.state().isJoining).toBeFalsy());
     return guest;
   }
   return { host, enter };

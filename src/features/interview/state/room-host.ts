@@ -58,6 +58,7 @@ export function hostRoom(
     if (token !== membership().token && (findCandidatePeer() !== undefined || round.endedAtMs !== null))
       return { type: "taken" };
     updateMembership({ token });
+    report({ isJoining: true });
     const people = recording.people.map((person) =>
       person.id === candidate && name !== "" ? { ...person, name } : person,
     );
@@ -80,6 +81,7 @@ export function hostRoom(
     }
     const peer = { id: to, isInner, eventKeys: new Set(keys) };
     peers.set(to, peer);
+    if (!isInner) report({ isJoining: false });
     sync.sayWhatIsHere(to, isInner, "host");
     syncPeer(peer, true);
     reportPeers();

@@ -121,7 +121,7 @@ function answerLines(event: EventOf<"answered">, { questions }: Round): readonly
   if (question?.answered !== event) return [];
   const { asked } = question;
   const { value } = event;
-  const given = fromCandidate(typeof value === "string" ? value : formatCandidateAnswer(asked, value));
+  const given = fromCandidate(typeof value === "string" ? value : formatCandidateAnswer(asked, event));
   if (isApproach(asked)) return [{ ...given, isApproach: true }];
   const isRight = isCorrectAnswer(asked, value);
   if (isRight === null) return [given, fromInterviewer(question.by === candidate ? asked.worked : "")];

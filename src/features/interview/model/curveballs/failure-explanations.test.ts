@@ -76,7 +76,7 @@ test("a write survives a cache outage because it skips the cache", async () => {
   const outage = { ...genericFailure("skip", { type: "down", parts: ["cache"] }, ""), journey: "post" };
   const text = "Readers -> load balancer -> API -> Cache, Cassandra";
   const { result } = await prepare("social-feed", text, outage.id, outage);
-  expect(result.found).toBe("Publish a post can continue without Cache");
+  expect(result.found).toBe('"Publish a post" can continue without Cache');
 });
 
 test("a database shows the load that a cache outage adds, even if it has headroom", async () => {

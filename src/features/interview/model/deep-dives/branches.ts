@@ -44,7 +44,7 @@ export function nextBranch(
       if (!prompt?.answered || followUp) return [];
       if (!approach) return approachQuestion(dive, seed);
       if (!approach.answered) return [];
-      return followUpQuestion(dive, formatCandidateAnswer(approach.asked, approach.answered.value), seed) ?? [];
+      return followUpQuestion(dive, formatCandidateAnswer(approach.asked, approach.answered), seed) ?? [];
     });
   return due[0] ?? null;
 }

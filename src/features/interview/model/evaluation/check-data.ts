@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
 import { isInvalidation } from "#src/core/inference/names/role-hints.ts";
 import { idsOf } from "#src/core/util/collections.ts";
@@ -6,7 +6,7 @@ import type { TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign, SketchFacts } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
 import { formatPatterns, matchNodes, pathOf } from "./match-nodes.ts";
-import { isIn, namesOf } from "./node-queries.ts";
+import { isIn, namesOf, quoteJourney } from "./node-queries.ts";
 import { holdsData, spreadFrom, usedBy } from "./sketch/data-movement.ts";
 import { offRouteFailure } from "./sketch/preconditions.ts";
 
@@ -28,7 +28,7 @@ export function checkData(
   const { id, name, producedBy, role, via = [], isTransient = false } = data;
   const producers = reading.paths.filter((path) => producedBy.includes(path.journey));
 
-  const quoted = (journey: string): string => `"${journeyName(drawn, journey)}"`;
+  const quoted = (journey: string): string => quoteJourney(drawn, journey);
   const isHolder = (node: string): boolean => holdsData(drawn, node);
   const patterns = role === undefined ? durableStores : [`@${role}`];
   const stores = idsOf(matchNodes(analyzed, patterns));

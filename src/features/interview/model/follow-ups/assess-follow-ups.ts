@@ -40,7 +40,7 @@ function describeAnswer({ asked, answered }: QuestionState): string {
   const isWrong = isCorrectAnswer(asked, value) === false && !isApproach(asked);
   const correction = isWrong && `The answer: ${formatCorrectAnswer(asked)}.`;
   const details = feedback ? [feedback, correction] : [correction, asked.worked];
-  return joinNonEmpty([`You answered “${formatCandidateAnswer(asked, value)}”.`, ...details], " ");
+  return joinNonEmpty([`You answered “${formatCandidateAnswer(asked, answered)}”.`, ...details], " ");
 }
 
 /** Prose stays undecided until an interviewer rates it. */

@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
-import { journeyName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";
@@ -9,6 +8,7 @@ import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
 import { evaluateTest } from "../evaluation/evaluate-test.ts";
+import { quoteJourney } from "../evaluation/node-queries.ts";
 import type { Level, Question } from "../questions/question.ts";
 import { type FollowUpQuestion, preparedProbeId } from "../round/follow-up-question.ts";
 import { type Probe, runProbe } from "./probe.ts";
@@ -94,7 +94,7 @@ function analyzeConfirmed(request: PromptRequest): Result<AnalyzedDesign, string
   if (!routing.ok) return fail(`Fix the error in the diagram first. ${routing.problem[0]?.message ?? ""}`);
   const unconfirmed = [...spec.journeys.keys()].filter((id) => confirmations?.journeys.includes(id) === false);
   if (unconfirmed.length > 0) {
-    const names = joinWithAnd(unconfirmed.map((id) => `"${journeyName(design, id)}"`));
+    const names = joinWithAnd(unconfirmed.map((id) => quoteJourney(design, id)));
     return fail(`Confirm the ${unconfirmed.length === 1 ? "route" : "routes"} of ${names} first.`);
   }
   const analyzed = analyzeRequest(request);

@@ -3,6 +3,7 @@ import { ascending, findById } from "#src/core/util/collections.ts";
 import type { EvaluatedCondition } from "../evaluation/conditions.ts";
 import type { PathState } from "../evaluation/confirmations.ts";
 import type { Evaluation } from "../evaluation/evaluate-design.ts";
+import { quoteJourney } from "../evaluation/node-queries.ts";
 import { flattenTest } from "../questions/journey-keywords.ts";
 import { appliesAtLevel, levels, type Question, sharedRoleIds, type Test } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
@@ -63,7 +64,7 @@ function describeUnconnected({ recording }: HintContext, journey: string): Probl
   const item = conditionItem(`common answered-${journey}`);
   const spec = specOf(recording);
   const source = spec.journeys.get(journey)?.source ?? "";
-  const name = `"${journeyName(spec, journey)}"`;
+  const name = quoteJourney(spec, journey);
   return {
     item,
     cause: item,

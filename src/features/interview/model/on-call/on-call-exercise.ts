@@ -1,9 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { quoteJourney } from "../evaluation/node-queries.ts";
 import { IncidentSimulation } from "./incident-simulation.ts";
 import { readMetric } from "./metric-readings.ts";
 import {
@@ -163,7 +163,7 @@ export class OnCallExercise {
     const [worst] = this.unhealthyJourneys();
     if (worst === undefined)
       return this.isSheddingLoad() ? "Admitted traffic is healthy" : "The system is healthy for now";
-    const name = `"${journeyName(this.design, worst.id)}"`;
+    const name = quoteJourney(this.design, worst.id);
     return worst.fails
       ? `${formatPercent(worst.errorRate, { digits: 2 })} of ${name} requests are failing`
       : `The p99 latency of ${name} is ${formatDurationMs(worst.p99Ms, { digits: 2 })}`;

@@ -106,7 +106,7 @@ export function buildInterviewReport({
       ...conversationBlocks(recording),
       ...evidenceBlocks(summary),
       ...titled(2, "Notes", noteBlocks(recording, designAt)),
-      ...titled(2, "Design history", designHistoryBlocks(round, endMs, render)),
+      ...titled(2, "Design history", designHistoryBlocks(round, endMs, designAt, render)),
       ...titled(
         2,
         "Open risks in the final design",
@@ -147,11 +147,16 @@ function noteBlocks(recording: Recording, designAt: (atMs: number) => Design): B
   );
 }
 
-/** Shows the design at the end of each phase except the last, and during each curveball. */
-function designHistoryBlocks(round: Round, endMs: number, render: RenderDiagram): Blocks {
+/** Shows the design at the end of each phase except the last, once it has a connection, and during each curveball. */
+function designHistoryBlocks(
+  round: Round,
+  endMs: number,
+  designAt: (atMs: number) => Design,
+  render: RenderDiagram,
+): Blocks {
   const lastVisits = keyBy(phaseSpansUntil(round, endMs), ({ phase }) => phase);
   const phaseSnapshots = [...lastVisits.values()]
-    .filter(({ phase }) => phase !== round.phase)
+    .filter(({ phase, toMs }) => phase !== round.phase && designAt(toMs).edges.size > 0)
     .map(({ phase, toMs }) => ({ atMs: toMs, name: `After ${phaseTitles[phase]}`, says: "", effects: [] }));
   const curveballSnapshots = [...round.curveballs.values()].map(({ atMs, curveball, effects }, index) => ({
     atMs,

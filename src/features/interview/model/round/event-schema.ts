@@ -90,6 +90,8 @@ export const promptEventFields = {
   answered: {
     asked: longText,
     value: v.nullable(v.union([optionIndexes, amount, longText], "option indexes, a number, a string, or null")),
+    /** A number as it was typed, if that names its unit. */
+    text: optional(longText),
   },
   revealed: { asked: longText },
   /** The candidate's question card was dismissed. An unanswered question can be asked again. */

@@ -2,6 +2,7 @@ import type { Parsed } from "#src/core/design/schema-builders.ts";
 import { isSubset } from "#src/core/util/collections.ts";
 import { errorFactor, estimateUnitFormats } from "./estimates.ts";
 import type { followUpSchema } from "./event-schema.ts";
+import type { EventOf } from "./events.ts";
 
 /** A generated question about a design, with the answer that was correct when it was generated. */
 export type FollowUpQuestion = Parsed<typeof followUpSchema>;
@@ -34,7 +35,11 @@ export function formatCorrectAnswer({ answer }: Pick<FollowUpQuestion, "answer">
   return formatOptions(answer.options, answer.many === true ? answer.right : answer.right.slice(0, 1));
 }
 
-export function formatCandidateAnswer({ answer }: FollowUpQuestion, given: CandidateAnswer): string {
+export function formatCandidateAnswer(
+  { answer }: FollowUpQuestion,
+  { value: given, text }: EventOf<"answered">,
+): string {
+  if (text) return text;
   if (given === null) return "I don't know";
   if (typeof given === "string") return given.replace(/\.$/, "");
   if (typeof given === "number")

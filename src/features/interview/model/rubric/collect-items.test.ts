@@ -2,14 +2,17 @@ import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
+import { appendFollowUps } from "#tests/support/interview/answer-interview.ts";
 import { completeInterview, referenceDesignFor } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
+import { transcriptOf } from "../conversation/transcript.ts";
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
 import { type Dimension, topics } from "../questions/question.ts";
 import { listNotes } from "../recording/list-notes.ts";
-import { type Recording, removePrivateEvents } from "../recording/recording.ts";
+import { readRecording } from "../recording/read-recording.ts";
+import { printRecording, type Recording, removePrivateEvents } from "../recording/recording.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
-import type { InterviewEventData } from "../round/events.ts";
+import { eventsOf, type InterviewEventData } from "../round/events.ts";
 import { collectItems } from "./collect-items.ts";
 import type { ReviewItem } from "./review-item.ts";
 import { summarizeInterview } from "./summarize-interview.ts";
@@ -137,15 +140,35 @@ test("an older recording's latest scores and recommendation are notes that stay 
   expect(listNotes(removePrivateEvents(scored))).toEqual([]);
 });
 
-test("the report has a diagram per phase and curveball, the given and correct answers, and no private notes", () => {
+test("the report has a diagram per drawn phase and curveball, the given and correct answers, and no private notes", () => {
   const report = buildInterviewReport({
     recording: removePrivateEvents(complete),
     analysis: completeAnalysis,
     comparison: null,
   });
-  expect(report.blocks.filter(({ type }) => type === "pictures")).toHaveLength(4);
+  expect(report.blocks.filter(({ type }) => type === "pictures")).toHaveLength(3);
   const markdown = writeMarkdown(report);
   expect(markdown).toContain("You answered “They wait longer”. The answer: Nothing works any more");
   expect(markdown).toContain("The shards need the cache.");
   expect(markdown).not.toContain("Guessed");
+});
+
+test("the report has no image of a phase that ended before anything was connected", () => {
+  const phases = (["ask", "draw", "deepen"] as const).map((phase) => ({ type: "phase", phase }) as const);
+  const recording = appendSteps(empty, ...phases.toSpliced(2), threeBoxes, ...phases.slice(2), { type: "end" });
+  const markdown = writeMarkdown(buildInterviewReport({ recording, analysis: completeAnalysis, comparison: null }));
+  expect(markdown.match(/(?<=# )After \w+/g)).toEqual(["After Design"]);
+});
+
+test("a number is quoted in the unit that the candidate typed", () => {
+  const [asked] = eventsOf(appendFollowUps(empty, 1).events, "asked");
+  const answer = { type: "number", unit: "ms", value: 20_000, factor: 2 } as const;
+  const recording = appendSteps(
+    empty,
+    { type: "asked", asked: { ...(asked?.asked ?? expect.unreachable()), id: "drain", answer } },
+    { type: "answered", asked: "drain", value: 140_000, text: "140 s" },
+  );
+  const read = readRecording(printRecording(recording));
+  expect(read.ok && transcriptOf(read.value).map(({ text }) => text)).toContain("140 s");
+  expect(withId(evidenceOf(recording), "question drain")?.evidence).toContain("“140 s”");
 });

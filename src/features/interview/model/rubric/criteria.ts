@@ -3,7 +3,14 @@ import { capitalize } from "#src/core/util/format.ts";
 import { deepDivesOf, hasBranches } from "../deep-dives/deep-dive-state.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import { conditionItem } from "../hints/hints.ts";
-import { appliesAtLevel, isCandidateCopy, type Level, levels, type Question } from "../questions/question.ts";
+import {
+  appliesAtLevel,
+  hasOwnJourneys,
+  isCandidateCopy,
+  type Level,
+  levels,
+  type Question,
+} from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { allMet, type ReviewArea } from "../round/assessment.ts";
 import { usesForms } from "../steps/scope-notes.ts";
@@ -66,7 +73,8 @@ function evaluateDesignCriteria(items: readonly ReviewItem[], { question }: Reco
   const select = (...ids: readonly CriterionId[]) =>
     conditions.filter((item) => ids.includes(classifyCondition(item, question)));
   const [journeys, flaws] = [select("journeys"), conditions.filter(({ capsLevel }) => capsLevel)];
-  const hasRequirements = question.expects.length + (question.data?.length ?? 0) > 0;
+  // For a custom prompt, the journeys and their SLOs are the requirements.
+  const hasRequirements = hasOwnJourneys(question) || question.expects.length + (question.data?.length ?? 0) > 0;
   return [
     journeys.length === 0 ? unavailable("journeys") : define("journeys", journeys, allMet(journeys)),
     ...limitMisses("flaws", flaws),

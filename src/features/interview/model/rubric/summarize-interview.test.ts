@@ -11,19 +11,22 @@ import {
   startWithModelAnswer,
   wrong,
 } from "#tests/support/interview/answer-interview.ts";
-import { appendDrawing, startCurrentRecording } from "#tests/support/interview/confirm.ts";
+import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { deepDiveQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import { analyzeRecording, type RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import type { CheckResult } from "../evaluation/evaluate-test.ts";
 import { questionItemId } from "../follow-ups/assess-follow-ups.ts";
-import { loadReferenceDesign } from "../questions/question-designs.ts";
+import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
+import { loadInitialDesign, loadReferenceDesign } from "../questions/question-designs.ts";
 import { readRecording } from "../recording/read-recording.ts";
 import type { Recording } from "../recording/recording.ts";
 import { renderCompactDiagram } from "../report/compact-diagram.ts";
 import { compareWithReference } from "../report/compare-with-reference.ts";
 import { eventsOf, type InterviewEventData } from "../round/events.ts";
+import { roundOf } from "../round/interview-round.ts";
+import { withFeatureJourneys } from "../steps/own-journeys.ts";
 import { type InterviewSummary, summarizeInterview } from "./summarize-interview.ts";
 
 const started = await startWithModelAnswer();
@@ -151,6 +154,15 @@ describe("level", () => {
       question: { ...complete.question, expects: [], data: [] },
     });
     expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("doesn't have the checks")]);
+  });
+
+  test("a custom prompt can reach staff, and the review says that its checks are general", async () => {
+    const question = { ...promptQuestion("Links", "Design a link shortener."), ...openSketch };
+    const start = withFeatureJourneys(await loadInitialDesign(question), roundOf([]), []);
+    const drawn = confirmAllPaths(appendDrawing({ ...started, question, start }, "Users -> lb -> api -> cassandra"));
+    const failed = withEvents({ ...drawn, question: started.question }, right, right, right);
+    const { label, basis } = summarize({ ...appendFollowUps(failed, 1, 1, 1), question });
+    expect([label, basis]).toEqual(["Staff", expect.stringContaining("only the general checks")]);
   });
 
   test("a question with only general checks still names a miss", () => {

@@ -1,7 +1,9 @@
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { describeCorrections } from "../evaluation/confirmations.ts";
+import { hasOwnJourneys } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { collectItems } from "./collect-items.ts";
@@ -21,6 +23,9 @@ export interface InterviewSummary extends LevelResult, Pick<RecordingAnalysis, "
 }
 
 const basis = "Based on the diagram, deep dives, and failures. This is practice feedback, not a hiring prediction.";
+
+const customBasis =
+  "A custom prompt has only the general checks, so nothing checks that the design solves this problem.";
 
 const hiddenLevel = {
   level: null,
@@ -45,7 +50,10 @@ export function summarizeInterview(
     explanation: analysis.isAttempted
       ? explainLevel(result)
       : `The interview ended before the design was ${recording.question.kind === "repair" ? "changed" : "drawn"}, so there's no level yet.`,
-    basis: [basis, ...describeCorrections(recording)].join(" "),
+    basis: joinNonEmpty(
+      [basis, hasOwnJourneys(recording.question) && customBasis, ...describeCorrections(recording)],
+      " ",
+    ),
     roles: analysis.roles,
     criteria,
     nextSteps: findNextSteps(criteria, recording.level, lastDesign(recording)),

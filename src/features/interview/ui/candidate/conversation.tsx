@@ -7,13 +7,11 @@ import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
-import { topics } from "#src/features/interview/model/questions/question.ts";
-import { specOf } from "#src/features/interview/model/recording/recording.ts";
 import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
 import type { Round } from "#src/features/interview/model/round/interview-round.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
-import { answerForTopic, topicTitles } from "#src/features/interview/model/round/topics.ts";
-import { replyTo } from "#src/features/interview/model/steps/match-topics.ts";
+import { topicTitles } from "#src/features/interview/model/round/topics.ts";
+import { knownTopics, replyTo } from "#src/features/interview/model/steps/match-topics.ts";
 import { parseEstimate } from "#src/features/interview/model/steps/parse-estimate.ts";
 import { Bubble, Choices, Replies } from "../conversation/bubbles.tsx";
 import { Composer } from "../conversation/composer.tsx";
@@ -49,7 +47,9 @@ export function Conversation(): ReactElement {
     }
     const parsed = typed.answer.type === "number" ? parseEstimate(text, typed.answer.unit) : succeed(text);
     if (!parsed.ok) return parsed.problem;
-    log.add({ type: "answered", asked: typed.id, value: parsed.value });
+    // A bare number or a calculation is shown as it was understood.
+    const namesUnit = /^[\d.,]+ ?[a-z]+$/i.test(text);
+    log.add({ type: "answered", asked: typed.id, value: parsed.value, ...(namesUnit && { text }) });
     return null;
   }
 
@@ -119,7 +119,7 @@ function TopicPicker(): ReactElement | null {
   const { log, recording, round } = useInterview();
   const [isOpen, setIsOpen] = useState(false);
   const latest = recording.events.findLast(({ type }) => type !== "design");
-  const known = topics.filter((topic) => answerForTopic(topic, recording.question, specOf(recording)) !== null);
+  const known = knownTopics(recording);
   if (latest !== round.inquiries[0] || latest?.text === undefined || known.length === 0) return null;
   return (
     <Replies>

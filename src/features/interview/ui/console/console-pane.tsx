@@ -1,11 +1,13 @@
 import { Lock } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
+import { findById } from "#src/core/util/collections.ts";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { proseQuestion } from "#src/features/interview/model/deep-dives/branches.ts";
 import { probeIdOf } from "#src/features/interview/model/round/follow-up-question.ts";
 import type { MainPhase } from "#src/features/interview/model/round/phases.ts";
+import { knownTopics } from "#src/features/interview/model/steps/match-topics.ts";
 import { Composer } from "../conversation/composer.tsx";
 import { Transcript } from "../conversation/transcript.tsx";
 import { useInterview, useLog } from "../interview-context.ts";
@@ -52,7 +54,7 @@ export function ConsolePane({ inspector }: { readonly inspector: ReactElement })
       </Transcript>
       <Composer label="Message the candidate" onSend={send} />
       {inspector}
-      <PrivateArea phase={round.phase} />
+      <PrivateArea />
     </div>
   );
 }
@@ -68,8 +70,10 @@ const tabs = Object.entries({
 }).map(([label, content]) => ({ id: label, label, content }));
 
 /** Follows the phase until the interviewer picks a tab. */
-function PrivateArea({ phase }: { readonly phase: MainPhase }): ReactElement {
-  const latest = [...useInterview().round.questions.values()].at(-1)?.asked;
+function PrivateArea(): ReactElement {
+  const { recording, round } = useInterview();
+  const latest = [...round.questions.values()].at(-1)?.asked;
+  const shown = knownTopics(recording).length + recording.question.numbers.length > 0 ? tabs : tabs.slice(1);
   const [tab, setTab] = useState<string>();
   return (
     <section className={styles["private"]} aria-label="Only interviewers see this" tabIndex={-1}>
@@ -80,7 +84,12 @@ function PrivateArea({ phase }: { readonly phase: MainPhase }): ReactElement {
         <SuggestedFact />
         {latest && probeIdOf(latest) === "typed" && <RateAnswer question={latest} />}
       </div>
-      <Tabs label="Console" value={tab ?? tabsByPhase[phase]} onChange={setTab} tabs={tabs} />
+      <Tabs
+        label="Console"
+        value={findById(shown, tab ?? tabsByPhase[round.phase])?.id ?? "Risks"}
+        onChange={setTab}
+        tabs={shown}
+      />
       <PrivateNoteInput />
     </section>
   );

@@ -9,38 +9,41 @@ import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
 import { useRecovery } from "./use-failure-marks.ts";
 
-/** Shows live whether the design survives the active curveball, and what would fix it. A person who leads does that instead. */
+/** Shows live whether the design survives the active curveball. If a person leads, they advise and move on. */
 export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: ThrownCurveball }): ReactElement | null {
   const { log, round } = useInterview();
   const result = useRecovery(curveball.id);
   const isUnconfirmed = usePaths().some(needsConfirmation);
   const passes = result?.holds === true && !isUnconfirmed;
   const feedback = findPrediction(round, curveball)?.asked.worked;
-  if (round.isLed) return null;
   return (
     <>
       <Bubble>
         <span role="status">
-          {isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback)}
+          {isUnconfirmed
+            ? "Confirm the changed route to check your fix."
+            : describeStatus(result, feedback, round.isLed)}
         </span>
       </Bubble>
-      <Replies>
-        <Button
-          size="small"
-          variant={passes ? "primary" : "default"}
-          onClick={() => log.add({ type: "over", ball: curveball.id })}
-        >
-          {passes ? "Continue" : "Move on"}
-        </Button>
-      </Replies>
+      {!round.isLed && (
+        <Replies>
+          <Button
+            size="small"
+            variant={passes ? "primary" : "default"}
+            onClick={() => log.add({ type: "over", ball: curveball.id })}
+          >
+            {passes ? "Continue" : "Move on"}
+          </Button>
+        </Replies>
+      )}
     </>
   );
 }
 
 /** Doesn't repeat the `feedback` on the prediction, which is just above. */
-function describeStatus(result: Recovery | null, feedback: string | undefined): string {
+function describeStatus(result: Recovery | null, feedback: string | undefined, isLed: boolean): string {
   if (result === null) return "Checking your design…";
   const found = `${result.found}.`;
-  const next = result.holds ? ["Your design handles this."] : ["Fix it on the canvas.", result.advice];
+  const next = result.holds ? ["Your design handles this."] : ["Fix it on the canvas.", !isLed && result.advice];
   return joinNonEmpty([found !== feedback && found, ...next], " ");
 }

@@ -108,7 +108,12 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
       onHome={commands.home}
     >
       {view === "replay" && <Button onClick={reviewActions.moment.run}>{reviewActions.moment.name}</Button>}
-      <SegmentedControl label="View" value={view} options={reviewViews} onChange={onViewChange} />
+      <SegmentedControl
+        label="View"
+        value={view}
+        options={reviewViews.filter(({ value }) => value !== "reference" || recording.question.reference)}
+        onChange={onViewChange}
+      />
       {[reviewActions.again, reviewActions.ai, reviewActions.export].map(({ id, name, run }) => (
         <Button key={id} variant={id === reviewActions.export.id ? "primary" : "default"} onClick={run}>
           {name}

@@ -18,7 +18,7 @@ const errorMessages = {
 
 /** Shows the room's status. Renders nothing during an interview if the connection is healthy. */
 export function RoomBanner({ remote }: { readonly remote: RemoteInterview }) {
-  const { membership, room, peerId, error } = useStore(remote.store);
+  const { membership, room, peerId, isJoining, error } = useStore(remote.store);
   const isOver = useStore(remote.log.store, ({ round }) => round.endedAtMs !== null);
   const status = useRoomStatus(remote);
   const isDisconnected = useDelayedFlag(room !== null && peerId === null);
@@ -36,7 +36,7 @@ export function RoomBanner({ remote }: { readonly remote: RemoteInterview }) {
       <Banner>The interviewer hasn't shared the question's conditions, so this review doesn't evaluate them.</Banner>,
     );
   if (isOver || (room !== null && !isDisconnected)) return null;
-  if (room === null || membership.token === "") return wrap(<Banner>{status}</Banner>);
+  if (room === null || isJoining || membership.token === "") return wrap(<Banner>{status}</Banner>);
   const syncNote =
     membership.role === "candidate"
       ? "You can continue editing. Your changes are saved here and will sync later."

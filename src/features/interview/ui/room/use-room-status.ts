@@ -5,7 +5,7 @@ import { candidateName } from "../describe-interview.ts";
 
 /** Returns a short description of the room's connection state and participants. */
 export function useRoomStatus({ store, log }: RemoteInterview): string {
-  const { membership, connection, peerId, coInterviewerCount } = useStore(store);
+  const { membership, connection, peerId, isJoining, coInterviewerCount } = useStore(store);
   const name = useStore(log.store, ({ recording }) => candidateName(recording)) || "The candidate";
   if (connection.is === "closed") return "The room is closed.";
   if (connection.is === "joining") return "Joining the room…";
@@ -16,5 +16,6 @@ export function useRoomStatus({ store, log }: RemoteInterview): string {
       ? ""
       : ` ${formatQuantity(coInterviewerCount, "other interviewer is", "other interviewers are")} online.`;
   if (membership.token === "") return `The timer starts when the candidate joins.${others}`;
+  if (isJoining) return `${name} is joining…${others}`;
   return `${name} is ${peerId === null ? "offline" : "online"}.${others}`;
 }

@@ -14,7 +14,8 @@ import { useLoaded } from "../use-loaded.ts";
 import { formatPracticePath, type InvitationSettings, persistQuestion } from "./practice-link.ts";
 
 interface InviteButtonProps {
-  readonly settings: InvitationSettings;
+  /** Null if the question is picked at random when the interview starts. */
+  readonly settings: InvitationSettings | null;
   /** The section for remote interviews. */
   readonly room: ReactNode;
   /** If true, a room has been opened and the other options are hidden. */
@@ -59,7 +60,11 @@ export function InviteButton({
                 </p>
                 {children}
               </section>
-              <TakeHomeSection settings={settings} />
+              {settings ? (
+                <TakeHomeSection settings={settings} />
+              ) : (
+                <p>You get a random question. For a take-home interview, choose a question first.</p>
+              )}
             </>
           )}
           <p>

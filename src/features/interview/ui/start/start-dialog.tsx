@@ -180,22 +180,20 @@ export function StartDialog({
               Start
             </Button>
             <span>The time limit isn't enforced.</span>
-            {question !== null && (
-              <InviteButton
-                label="Interview someone"
-                settings={{ question, level, minutes }}
-                room={
-                  <StartRemoteSection
-                    checkRelay={hasRelay}
-                    onStart={(name) => void withSetup((setup) => onStartAsInterviewer(setup, name))}
-                  />
-                }
-              >
-                <Button variant="primary" data-autofocus onClick={() => void withSetup(onStartAsInterviewer)}>
-                  Start as interviewer
-                </Button>
-              </InviteButton>
-            )}
+            <InviteButton
+              label="Interview someone"
+              settings={question && { question, level, minutes }}
+              room={
+                <StartRemoteSection
+                  checkRelay={hasRelay}
+                  onStart={(name) => void withSetup((setup) => onStartAsInterviewer(setup, name))}
+                />
+              }
+            >
+              <Button variant="primary" data-autofocus onClick={() => void withSetup(onStartAsInterviewer)}>
+                Start as interviewer
+              </Button>
+            </InviteButton>
           </div>
         </div>
       </div>

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignEdge, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -15,7 +15,7 @@ import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import type { Impact } from "../../questions/curveball-schema.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
-import { isIn, namesOf } from "../node-queries.ts";
+import { isIn, namesOf, quoteJourney } from "../node-queries.ts";
 import { isOverloaded, overloadFailure } from "../overloaded-nodes.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { findStandby, isOptionalCache, isRead } from "./find-standby.ts";
@@ -154,7 +154,7 @@ const errorRateOf = ({ completedPerSecond, offeredPerSecond }: JourneyReport): n
   1 - (completedPerSecond ?? 0) / offeredPerSecond;
 
 function findErrors({ before: { design }, effects, was, now, down, bottleneck, required }: Situation): Verdict | null {
-  const name = journeyName(design, now.id);
+  const name = quoteJourney(design, now.id);
   const fails = (found: string): Verdict => ({ impact: "fails", holds: false, found });
   const needed = down.find((id) => required.has(id));
   if (needed && isIn(design, needed, "cache"))
@@ -178,7 +178,7 @@ function findSlowdown({ before: { design, sketch }, was, now }: Situation): Verd
   if (now.targets.length > 0 ? !missed : growth <= 2) return null;
   const latency = `p${missed?.percentile ?? 99} latency of ${formatDurationMs(missed?.actualMs ?? now.latencyMs.p99)}`;
   const slo = missed ? `, which misses its ${formatDurationMs(missed.ms)} SLO` : "";
-  return { impact: "slow", holds: false, found: `${journeyName(design, now.id)} has a ${latency}${slo}` };
+  return { impact: "slow", holds: false, found: `${quoteJourney(design, now.id)} has a ${latency}${slo}` };
 }
 
 function findStall({
@@ -205,13 +205,13 @@ function findStall({
   return {
     impact: "stalls",
     holds,
-    found: `${journeyName(design, path.journey)} succeeds, but the work that needs ${nodeName(design, stalled)} ${fate}. ${tolerance}`,
+    found: `${quoteJourney(design, path.journey)} succeeds, but the work that needs ${nodeName(design, stalled)} ${fate}. ${tolerance}`,
   };
 }
 
 function explainSurvival({ before, path, effects, standby, down, required }: Situation): Verdict {
   const { design } = before;
-  const name = journeyName(design, path.journey);
+  const name = quoteJourney(design, path.journey);
   const survives = (found: string): Verdict => ({ impact: "nothing", holds: true, found });
   const targets = targetsOf(effects);
   if (targets.length > 0 && targets.every((id) => edgesTo(design, id).length > 0 && !nodesOn(path).includes(id)))

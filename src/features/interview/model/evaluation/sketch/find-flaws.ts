@@ -1,13 +1,13 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { hasOwnJourneys, type Question } from "../../questions/question.ts";
-import { categoryOf, isIn, namesOf, nodesOf } from "../node-queries.ts";
+import { categoryOf, isIn, namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
 import type { JourneyPath, UnneededComponent } from "../sketch-reading.ts";
 
@@ -78,7 +78,7 @@ function findPrivateData(design: Design, question: Question, { journey, nodes }:
   // A CDN in front of only object storage serves private files through signed URLs.
   if (cdn === undefined || !onPath.slice(onPath.indexOf(cdn)).some((node) => fillsAny(design, node, ["service"])))
     return [];
-  const [name, cdnName] = [`"${journeyName(design, journey)}"`, nodeName(design, cdn.id)];
+  const [name, cdnName] = [quoteJourney(design, journey), nodeName(design, cdn.id)];
   return [
     {
       rule: flawRules.privateData,
@@ -107,7 +107,7 @@ function findSeveralDatabases(design: Design, { journey, nodes, edges }: Journey
     // Databases of one type are shards or copies, and named ones store different data.
     if (new Set(stores.filter((node) => !hasPurpose(design, node)).map(({ kind }) => kind)).size < 2) return [];
     const ids = idsOf(stores);
-    const [name, callerName] = [`"${journeyName(design, journey)}"`, nodeName(design, caller)];
+    const [name, callerName] = [quoteJourney(design, journey), nodeName(design, caller)];
     return [
       {
         rule: flawRules.severalDatabases,

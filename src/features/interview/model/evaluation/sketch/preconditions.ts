@@ -4,7 +4,7 @@ import type { Test } from "../../questions/question.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
 import type { CheckResult } from "../evaluate-test.ts";
 import { declaredRolesIn, formatPatterns, isRolePattern, matchNodes, pathOf } from "../match-nodes.ts";
-import { isIn } from "../node-queries.ts";
+import { isIn, quoteJourney } from "../node-queries.ts";
 import { type Flaw, flawRules } from "./find-flaws.ts";
 
 const journeyOf = (test: Test): string | undefined => ("journey" in test ? test.journey : undefined);
@@ -33,7 +33,7 @@ export function findUnconfirmedRoute(test: Test, { design, sketch }: AnalyzedDes
     )
     .map((path) => path.journey);
   if (at.length === 0 || !dependsOnPaths(test)) return null;
-  const names = joinWithAnd(at.map((id) => `"${journeyName(design, id)}"`));
+  const names = joinWithAnd(at.map((id) => quoteJourney(design, id)));
   return {
     holds: null,
     at,
@@ -92,7 +92,7 @@ export function findDeadEnd(test: Test, analyzed: AnalyzedDesign): CheckResult |
   const path = pathOf(analyzed, journeyOf(test));
   const onlyRoutes = (id: string): boolean => isIn(design, id, "source", "router");
   if (path === undefined || test.type === "has" || ![...path.nodes, ...path.laterNodes].every(onlyRoutes)) return null;
-  const name = `"${journeyName(design, path.journey)}"`;
+  const name = quoteJourney(design, path.journey);
   return {
     holds: false,
     at: [...path.nodes, path.journey],

@@ -54,7 +54,7 @@ export const backlogDrainProbe: Probe = {
       const name = nodeName(analyzed.design, id);
       return {
         of: id,
-        text: `${name} receives ${formatRateOf(arrivalsPerSecond, "messages")} and can process ${formatRateOf(capacityPerSecond, "messages")}. After a 1-minute outage, how long does the backlog take to drain?`,
+        text: `${name} receives ${formatRateOf(arrivalsPerSecond, "msg")} and can process ${formatRateOf(capacityPerSecond, "msg")}. After a 1-minute outage, how long does the backlog take to drain?`,
         about: [id],
         weight: 0.3 + drainMs / 600_000,
         answer: { type: "number", value: drainMs, unit: "ms", factor: toleranceFactor },
