@@ -22,13 +22,13 @@ export function sloSection(context: ReportContext, withRanges: boolean): Blocks 
     heading(2, "Journeys and SLOs", "slos"),
     ...sizedTable(
       [
-        ["Journey", 96],
-        ["Traffic", 58, "number"],
+        ["Journey", 104],
+        ["Traffic", 62, "number"],
         ["Latency SLO", 70, "number"],
         ["Predicted", 66, "number"],
         ["Availability SLO", 70, "number"],
         ["Predicted", 76, "number"],
-        ["Status", 80],
+        ["Status", 68],
       ],
       ranked.map((row) => sloRow(context, row, withRanges)),
     ),
