@@ -67,8 +67,7 @@ journey Track delivery: reads 15/s { patients -> tracking service -> location ca
     );
     return [exitCode, ...rows.flatMap(({ id, holds }) => (holds ? [] : id))];
   }
-  const unread =
-    "catalog service -> mysql with a standby\norder service -> adyen\nlocation service -> locations (cassandra)\n";
+  const unread = "catalog service -> mysql\norder service -> adyen\nlocation service -> locations (cassandra)\n";
   const good = `${unread}tracking service -> locations`;
   expect(await findMisses(good)).toEqual([0]);
   expect(await findMisses(good, "staff")).toEqual([0]);

@@ -8,17 +8,16 @@ import { evaluateConditions } from "./conditions.ts";
 const started = await startCurrentRecording("payment-on-ramp");
 
 test.each([
-  ["postgres", false, /PostgreSQL fails, .* is unavailable$/],
-  ["postgres with a standby", true, /a replica$/],
-  ["cassandra", true, /a replica$/],
-])("a replicated store elsewhere gives a database no standby: %s", (database, holds, expected) => {
+  ["postgres", /a replica\. The diagram shows no replica for PostgreSQL$/],
+  ["postgres with a standby", /a replica$/],
+])("names a database whose standby is only assumed: %s", (database, expected) => {
   const spec = specOf(started);
   const client = [...spec.nodes.values()][0]?.name;
   const design = drawSketch(`"${client}" -> api gateway -> payment service -> ${database}, dynamodb`, spec);
   const { question } = started;
   const conditions = evaluateConditions(analyzeRequest({ design, question, spec }), question, spec, "senior");
   expect(conditions.find(({ id }) => id === "any-one-pay")?.result).toMatchObject({
-    holds,
+    holds: true,
     found: expect.stringMatching(expected),
   });
 });

@@ -7,9 +7,10 @@ import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
-import { formatPatterns, matchNodes } from "./match-nodes.ts";
-import { categoryOf, isIn, quoteJourney } from "./node-queries.ts";
+import { formatPatterns, matchNodes, pathOf } from "./match-nodes.ts";
+import { categoryOf, isIn, namesOf, quoteJourney } from "./node-queries.ts";
 import { describeOverload, findOverloadedNode, overloadFailure } from "./overloaded-nodes.ts";
+import { hasAssumedStandby } from "./sketch/assume-settings.ts";
 
 const severityRank = { fine: 0, degraded: 1, lost: 2 } as const satisfies Readonly<Record<Verdict, number>>;
 const outcomes = { fine: "is unaffected", degraded: "is degraded but available", lost: "is unavailable" } as const;
@@ -47,9 +48,11 @@ export function checkOutage(
     (item) => severityRank[item.verdict],
   );
   if (sketch !== null && matches.size > 0 && (worst === undefined || (extent === "one" && worst.verdict === "fine"))) {
+    const undrawn = (pathOf(analyzed, journey)?.nodes ?? []).filter((id) => hasAssumedStandby(design.nodes.get(id)));
+    const assumed = undrawn.length > 0 ? `. The diagram shows no replica for ${namesOf(design, undrawn)}` : "";
     const found =
       extent === "one"
-        ? `${name} survives an instance failure, assuming that each component has a spare or a replica`
+        ? `${name} survives an instance failure, assuming that each component has a spare or a replica${assumed}`
         : `${name} doesn't depend on the ${formatPatterns(analyzed, parts)}`;
     const amount = extent === "one" ? { amount: 1 } : {};
     const outageEffects =

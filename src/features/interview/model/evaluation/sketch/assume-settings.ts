@@ -54,6 +54,8 @@ const maxAutoscaledInstances = 10_000;
 export const hasSetting = ({ kind }: DesignNode, key: string): boolean =>
   catalog.get(kind)?.form.some(({ name }) => name === key) === true;
 
+export const hasAssumedStandby = (node: DesignNode | undefined): boolean => node?.guessed?.["standbys"] === assumedRule;
+
 /** Sets each value that the component's type accepts and that the candidate didn't set. */
 export function withAssumed(node: DesignNode, values: Settings): DesignNode {
   const typed = userSettings(node);
@@ -81,7 +83,7 @@ export function withValues(node: DesignNode, values: Settings, rule: string = as
 
 /**
  * Replaces the defaults that a candidate never sees with what an interviewer assumes: components are redundant and have
- * no rate limit, unless the diagram as a whole ignores scale. A relational database has only the replicas that are drawn.
+ * no rate limit, unless the diagram as a whole ignores scale or failure.
  */
 export function assumeSettings(
   design: Design,
@@ -90,6 +92,11 @@ export function assumeSettings(
 ): AssumedDesign {
   const all = [...design.nodes.values()];
   const spreadsLoad = all.some((node) => fillsAny(design, node, ["load-balancer", "queue"]));
+  const replicatesData = all.some(
+    (node) =>
+      isDistributedDatabase(node, design) ||
+      (["store", "cache"].includes(categoryOf(node) ?? "") && hasReplica(node, design)),
+  );
   const waitedFor = new Set(paths.flatMap(({ nodes }) => nodes));
   const scaling = new Map<string, Scaling>();
   const singleIds = new Set<string>();
@@ -124,7 +131,9 @@ export function assumeSettings(
       const isFixed = waitedFor.has(node.id) && !isPartitioned(node, design) && !hasTrait(node, "appendOnly");
       scaling.set(node.id, isFixed ? "fixed" : "scaled");
       const sized = typed["capacityPerSecond"] === undefined ? withAssumed(open, largestPrimary) : open;
-      if (!hasReplica(node, design) && !isManaged) singleIds.add(node.id);
+      if (hasReplica(node, design) || isManaged) return sized;
+      if (replicatesData && typed["standbys"] === undefined) return withValues(sized, { standbys: 1 });
+      singleIds.add(node.id);
       return sized;
     }
     const isLoneServer =
