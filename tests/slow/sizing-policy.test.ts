@@ -176,7 +176,7 @@ describe("every feature recommends the same count", () => {
     // With 5 consumers, one has 3 of 12 partitions and runs at 85%. With 6, each has 2.
     const design = consumer({ partitions: 12 }, 340);
     const { instancesNeeded, instancesRecommended } = named(stateOf(design).report.nodes, "api");
-    expect(instancesNeeded).toBe(5);
+    expect(instancesNeeded).toBe(6);
     expect([instancesRecommended, autoSized(design), planned(design), plannedInSteps(design)]).toEqual([6, 6, 6, 6]);
   });
 
