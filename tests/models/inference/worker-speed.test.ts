@@ -26,14 +26,14 @@ test.each([
   expect(Number(worker?.capacityPerSecond) / perSecond).toBeCloseTo(1, 1);
 });
 
-test("guesses the speed if the type is confirmed or was always explicit", () => {
+test("keeps the speed if the type is confirmed, and the defaults if it was always explicit", () => {
   const design = sketchFrom("users writes 1/s -> kafka -> worker");
   const confirmed = [...design.nodes.values()].map((node) => confirmGuesses(node, ["kind"]));
   const explicit = confirmed.map((node) => ({ ...node, settings: {}, guessed: {} }));
   const products = [confirmed, explicit].map(
     (nodes) => inferTraffic({ ...design, nodes: indexById(nodes) }).nodes.get("worker")?.settings?.["productId"],
   );
-  expect(products).toEqual(["event-consumer", "event-consumer"]);
+  expect(products).toEqual(["event-consumer", undefined]);
 });
 
 test("a service's workers are busy for the latency that the user set", () => {

@@ -1,6 +1,6 @@
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { userSettings } from "#src/core/design/guesses.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { SketchNode } from "../sketch.ts";
@@ -19,6 +19,8 @@ export function guessWorkerSpeed(node: SketchNode): Settings {
   );
   // Calibrated values were fitted to the earlier guess.
   if (record.calibrated !== undefined) return Object.fromEntries(earlier);
+  // A type in text keeps its defaults, so that exported text keeps its results. Confirming a guess keeps the speed.
+  if (!isGuessed(record, "kind") && record.from === undefined && earlier.length === 0) return {};
   const own = userSettings(record);
   if ("batchSize" in own || hasServicePercentiles(own)) return {};
   const guessed = speedFromEvidence(node, own);
