@@ -74,8 +74,7 @@ test("offers Handled by if a journey's service is deleted", { tag: "@prove" }, a
   await press(page, "Delete");
   const fix = button(page, "Choose a service in Handled by");
   await fix.click();
-  await page.getByRole("dialog").getByLabel("Checkout is handled by").selectOption({ label: "Menu service" });
-  await press(page, "Escape");
+  await page.getByLabel("Checkout is handled by").selectOption({ label: "Menu service" });
   await expect(fix).toBeHidden();
 });
 
