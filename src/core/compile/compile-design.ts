@@ -3,7 +3,7 @@ import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { baselineState } from "./baseline-state.ts";
 import type { CompiledDesign, Solver } from "./compiled-design.ts";
 import { routeAroundFailures } from "./link/failed-targets.ts";
-import { Linker } from "./link/linker.ts";
+import { linkDesign } from "./link/linker.ts";
 import { withMachineLimits } from "./link/machine-limits.ts";
 import { withProxyCalls, withProxySettings } from "./link/proxy-edges.ts";
 import { withRehashedKeys } from "./link/rehashed-keys.ts";
@@ -66,13 +66,13 @@ function compileModeled(
   const canLoop = isBaseline && (solver === "simulator" || compiled.unboundedLoops.length > 0);
   const endless =
     canLoop && resolved.edges.some(({ journeyCalls }) => journeyCalls !== undefined)
-      ? findEndlessRoute(new Linker(resolved, state, solver, new Loops(resolved)).link())
+      ? findEndlessRoute(linkDesign(resolved, state, solver, new Loops(resolved)))
       : null;
   return endless === null ? succeed(compiled) : fail([endless]);
 }
 
 function link(resolved: ResolvedDesign, state: ScenarioState, solver: Solver): CompiledDesign {
   const withLoops = (loops: Loops): CompiledDesign =>
-    withRetriedRoutesPinned(withProxyCalls(new Linker(resolved, state, solver, loops).link(), solver));
+    withRetriedRoutesPinned(withProxyCalls(linkDesign(resolved, state, solver, loops), solver));
   return solver === "analysis" ? linkOneRound(resolved, withLoops) : withLoops(new Loops(resolved));
 }

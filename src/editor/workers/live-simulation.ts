@@ -10,7 +10,6 @@ import type {
   SimulationCommand,
   SimulationRequest,
   SimulationResponse,
-  SimulationSpeed,
 } from "#src/editor/session/simulation-ports.ts";
 
 export interface SimulationHost {
@@ -29,101 +28,98 @@ const sliceLimits = { minMs: 5, maxMs: 15, minEvents: 100, maxEvents: 1_000_000 
 const nodeEffects = ["down", "slow", "errors", "partition"] as const;
 const edgeEffects = ["partition"] as const;
 
-/** Runs a simulation in slices, at the speed that the user selects. */
-export class LiveSimulation {
-  private readonly run: DesignRun;
-  private readonly liveRun: InteractiveRun;
-  private readonly host: SimulationHost;
-  private readonly skipUntilMs: number;
-  private speed: SimulationSpeed;
-  /** A wall-clock time and the simulated time at that moment, from which the target time is extrapolated. */
-  private anchor: { readonly clockMs: number; readonly timeMs: number };
-  private sliceEvents = 1000;
-  private isPaused = false;
-  private isDone = false;
-  private lastProgressMs = Number.NEGATIVE_INFINITY;
-  private sentPointCount = 0;
-  private sentEventCount = 0;
-  private readonly sentTraceKeys = new Set<string>();
-
-  constructor(run: DesignRun, { speed, skipSeconds = 0 }: SimulationRequest, host: SimulationHost) {
-    this.run = run;
-    this.liveRun = new InteractiveRun(run.plan);
-    this.speed = speed;
-    this.skipUntilMs = skipSeconds * 1000;
-    this.host = host;
-    this.anchor = { clockMs: host.nowMs(), timeMs: 0 };
-  }
-
+export interface LiveSimulation {
   /** Simulates one slice. Returns the delay before the next in ms, or undefined to wait for a command. */
-  step(): number | undefined {
-    if (this.isPaused || this.isDone) return undefined;
-    const startMs = this.host.nowMs();
-    const hasCaughtUp = this.liveRun.advance(this.targetTimeMs(startMs), this.sliceEvents);
-    const nowMs = this.host.nowMs();
-    if (!hasCaughtUp) this.resizeSlice(nowMs - startMs);
-    if (this.liveRun.isAtEnd || this.liveRun.isOutOfMemory) this.sendReport();
-    else if (nowMs - this.lastProgressMs >= progressIntervalMs) this.sendProgress();
-    return hasCaughtUp && this.speed !== "max" ? idleDelayMs : 0;
+  step(): number | undefined;
+  receive(command: SimulationCommand): void;
+}
+
+/** Runs a simulation in slices, at the speed that the user selects. */
+export function createLiveSimulation(
+  run: DesignRun,
+  { speed, skipSeconds = 0 }: SimulationRequest,
+  host: SimulationHost,
+): LiveSimulation {
+  let sliceEvents = 1000;
+  let isPaused = false;
+  let isDone = false;
+  let lastProgressMs = Number.NEGATIVE_INFINITY;
+  let sentPointCount = 0;
+  let sentEventCount = 0;
+  const sentTraceKeys = new Set<string>();
+  const liveRun = new InteractiveRun(run.plan);
+  const skipUntilMs = skipSeconds * 1000;
+  /** A wall-clock time and the simulated time at that moment, from which the target time is extrapolated. */
+  let anchor = { clockMs: host.nowMs(), timeMs: 0 };
+
+  function step(): number | undefined {
+    if (isPaused || isDone) return undefined;
+    const startMs = host.nowMs();
+    const hasCaughtUp = liveRun.advance(targetTimeMs(startMs), sliceEvents);
+    const nowMs = host.nowMs();
+    if (!hasCaughtUp) resizeSlice(nowMs - startMs);
+    if (liveRun.isAtEnd || liveRun.isOutOfMemory) sendReport();
+    else if (nowMs - lastProgressMs >= progressIntervalMs) sendProgress();
+    return hasCaughtUp && speed !== "max" ? idleDelayMs : 0;
   }
 
-  receive(command: SimulationCommand): void {
-    if (this.isDone) return;
+  function receive(command: SimulationCommand): void {
+    if (isDone) return;
     switch (command.type) {
       case "pause":
-        this.isPaused = true;
-        this.sendProgress();
+        isPaused = true;
+        sendProgress();
         break;
       case "resume":
-        if (this.isPaused) this.resetAnchor();
-        this.isPaused = false;
+        if (isPaused) resetAnchor();
+        isPaused = false;
         break;
       case "speed":
-        this.speed = command.speed;
-        this.resetAnchor();
+        speed = command.speed;
+        resetAnchor();
         break;
       case "inject":
-        this.inject(command.failure);
+        inject(command.failure);
         break;
       case "recover":
-        this.recover(command.target);
+        recover(command.target);
         break;
       case "finish":
-        this.sendReport();
+        sendReport();
     }
   }
 
-  private resizeSlice(tookMs: number): void {
+  function resizeSlice(tookMs: number): void {
     const { minMs, maxMs, minEvents, maxEvents } = sliceLimits;
-    if (tookMs > maxMs) this.sliceEvents = Math.max(minEvents, Math.round(this.sliceEvents / 2));
-    else if (tookMs < minMs) this.sliceEvents = Math.min(maxEvents, this.sliceEvents * 2);
+    if (tookMs > maxMs) sliceEvents = Math.max(minEvents, Math.round(sliceEvents / 2));
+    else if (tookMs < minMs) sliceEvents = Math.min(maxEvents, sliceEvents * 2);
   }
 
   /** Returns the simulated time that the run should have reached by now. */
-  private targetTimeMs(nowMs: number): number {
-    if (this.speed === "max") return Number.POSITIVE_INFINITY;
-    if (this.liveRun.timeMs < this.skipUntilMs) {
-      this.anchor = { clockMs: nowMs, timeMs: this.skipUntilMs };
-      return this.skipUntilMs;
+  function targetTimeMs(nowMs: number): number {
+    if (speed === "max") return Number.POSITIVE_INFINITY;
+    if (liveRun.timeMs < skipUntilMs) {
+      anchor = { clockMs: nowMs, timeMs: skipUntilMs };
+      return skipUntilMs;
     }
-    const targetMs = this.anchor.timeMs + (nowMs - this.anchor.clockMs) * this.speed;
-    if (targetMs - this.liveRun.timeMs > maxLagMs * this.speed) this.resetAnchor();
+    const targetMs = anchor.timeMs + (nowMs - anchor.clockMs) * speed;
+    if (targetMs - liveRun.timeMs > maxLagMs * speed) resetAnchor();
     return targetMs;
   }
 
-  private resetAnchor(): void {
-    this.anchor = { clockMs: this.host.nowMs(), timeMs: this.liveRun.timeMs };
+  function resetAnchor(): void {
+    anchor = { clockMs: host.nowMs(), timeMs: liveRun.timeMs };
   }
 
-  private inject(failure: InjectedFailure): void {
-    const timeline = this.timelineOrReject([{ ...failure, atMs: this.liveRun.timeMs }]);
+  function inject(failure: InjectedFailure): void {
+    const timeline = timelineOrReject([{ ...failure, atMs: liveRun.timeMs }]);
     if (timeline?.length === 0)
-      this.host.post({ type: "rejection", message: "This failure has no effect on that component." });
-    for (const timed of timeline ?? []) this.liveRun.disturb(timed);
+      host.post({ type: "rejection", message: "This failure has no effect on that component." });
+    for (const timed of timeline ?? []) liveRun.disturb(timed);
   }
 
-  private recover(target: string | null): void {
-    const { resolved } = this.run.compiled;
+  function recover(target: string | null): void {
+    const { resolved } = run.compiled;
     const isEdge = (id: string): boolean => resolved.edges.some(({ edge }) => edge.id === id);
     const allTargets = [...resolved.nodes.map(({ node }) => node.id), ...resolved.edges.map(({ edge }) => edge.id)];
     const effects = (target === null ? allTargets : [target]).flatMap((id) =>
@@ -132,45 +128,47 @@ export class LiveSimulation {
         target: id,
       })),
     );
-    const timeline = this.timelineOrReject(target === null ? [...effects, { type: "traffic" }] : effects);
-    for (const timed of timeline ?? []) this.liveRun.recover(timed);
+    const timeline = timelineOrReject(target === null ? [...effects, { type: "traffic" }] : effects);
+    for (const timed of timeline ?? []) liveRun.recover(timed);
   }
 
-  private timelineOrReject(effects: readonly ScenarioEffect[]): readonly TimedEffect[] | null {
-    const timeline = timelineOf(this.run.compiled.resolved, { id: "", effects });
+  function timelineOrReject(effects: readonly ScenarioEffect[]): readonly TimedEffect[] | null {
+    const timeline = timelineOf(run.compiled.resolved, { id: "", effects });
     if (timeline.ok) return timeline.value;
-    this.host.post({ type: "rejection", message: timeline.problem.map(({ message }) => message).join(" ") });
+    host.post({ type: "rejection", message: timeline.problem.map(({ message }) => message).join(" ") });
     return null;
   }
 
-  private sendReport(): void {
-    this.isDone = true;
-    const { result } = this.liveRun;
+  function sendReport(): void {
+    isDone = true;
+    const { result } = liveRun;
     const traces = result.records.flatMap((record) => record.traces);
-    this.host.post({
+    host.post({
       type: "report",
-      report: simulationReport(this.run, result, null),
-      traces: traces.map((trace) => simulatedTrace(this.run.compiled, trace)),
+      report: simulationReport(run, result, null),
+      traces: traces.map((trace) => simulatedTrace(run.compiled, trace)),
     });
   }
 
   /** Sends the completed points, the events, and the ended traces that haven't been sent yet. */
-  private sendProgress(): void {
-    const { compiled } = this.run;
-    const { timeMs } = this.liveRun;
-    const record = this.liveRun.record();
-    const newPointCount = Math.floor(timeMs / record.series.intervalMs) - this.sentPointCount;
-    const points = seriesPoints(compiled, [record], this.sentPointCount).slice(0, newPointCount);
-    const eventLog = record.eventLog.slice(this.sentEventCount).map((event) => toSimulatedEvent(compiled, event));
+  function sendProgress(): void {
+    const { compiled } = run;
+    const { timeMs } = liveRun;
+    const record = liveRun.record();
+    const newPointCount = Math.floor(timeMs / record.series.intervalMs) - sentPointCount;
+    const points = seriesPoints(compiled, [record], sentPointCount).slice(0, newPointCount);
+    const eventLog = record.eventLog.slice(sentEventCount).map((event) => toSimulatedEvent(compiled, event));
     const traces = record.traces.flatMap((trace) => {
       const key = `${trace.journey} ${trace.arrivedMs}`;
-      if (trace.endedMs === null || this.sentTraceKeys.has(key)) return [];
-      this.sentTraceKeys.add(key);
+      if (trace.endedMs === null || sentTraceKeys.has(key)) return [];
+      sentTraceKeys.add(key);
       return simulatedTrace(compiled, trace);
     });
-    this.sentPointCount += newPointCount;
-    this.sentEventCount += eventLog.length;
-    this.lastProgressMs = this.host.nowMs();
-    this.host.post({ type: "progress", seconds: timeMs / 1000, points, eventLog, traces });
+    sentPointCount += newPointCount;
+    sentEventCount += eventLog.length;
+    lastProgressMs = host.nowMs();
+    host.post({ type: "progress", seconds: timeMs / 1000, points, eventLog, traces });
   }
+
+  return { step, receive };
 }

@@ -2,7 +2,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { SimulationRequest } from "#src/editor/session/simulation-ports.ts";
-import { LiveSimulation, type SimulationHost } from "./live-simulation.ts";
+import { createLiveSimulation, type LiveSimulation, type SimulationHost } from "./live-simulation.ts";
 import type { SimulationMessage } from "./simulation-engine.ts";
 
 interface SimulationLoopOptions extends SimulationHost {
@@ -33,7 +33,7 @@ export function createSimulationLoop({ catalog, yieldToEventLoop, ...host }: Sim
       tracedRequests,
       mayEmptyCaches: true,
     });
-    if (planned.ok) return new LiveSimulation(planned.value, request, host);
+    if (planned.ok) return createLiveSimulation(planned.value, request, host);
     host.post({ type: "failure", message: planned.problem[0]?.message ?? "The design can't be simulated." });
     return null;
   }

@@ -72,109 +72,98 @@ export function normalizeDesign(
   kinds: KindDirectory,
   isStored = false,
 ): { readonly value: Fields; readonly warnings: readonly InputWarning[] } {
-  const normalizer = new DesignNormalizer(kinds, isStored);
-  return { value: normalizer.file(file), warnings: normalizer.warnings.all };
-}
+  const warnings = new WarningList();
+  const numericKeysByKind = new Map<string, ReadonlySet<string>>();
 
-class DesignNormalizer {
-  readonly warnings = new WarningList();
-  readonly #kinds: KindDirectory;
-  readonly #numericKeysByKind = new Map<string, ReadonlySet<string>>();
-
-  readonly #isStored: boolean;
-
-  constructor(kinds: KindDirectory, isStored: boolean) {
-    this.#kinds = kinds;
-    this.#isStored = isStored;
-  }
-
-  file(file: Fields): Fields {
+  function normalizeFile(file: Fields): Fields {
     const normalized = mapValues(withoutEmptyValues(file), (key, value) => {
       if (key === "requirements" && isPlainRecord(value))
-        return this.#numbers(withoutEmptyValues(value), numericRequirementKeys, [key]);
-      return mapItems(value, (record, index) => this.#record(key, record, [key, index]));
+        return parseNumbers(withoutEmptyValues(value), numericRequirementKeys, [key]);
+      return mapItems(value, (record, index) => normalizeRecord(key, record, [key, index]));
     });
     const withValidImages = mapValues(normalized, (key, value) =>
-      key === "images" ? normalizeImages(value, this.#isStored, this.warnings) : value,
+      key === "images" ? normalizeImages(value, isStored, warnings) : value,
     );
-    warnAboutMissingImages(withValidImages["annotations"], withValidImages["images"], this.warnings);
+    warnAboutMissingImages(withValidImages["annotations"], withValidImages["images"], warnings);
     return mapValues(withValidImages, (key, value) => {
       if (key === "edges") return withGeneratedIds(value, "e", [normalized["nodes"], value, normalized["annotations"]]);
       return key === "journeys" ? withGeneratedIds(value, "j", [value]) : value;
     });
   }
 
-  #record(table: string, raw: unknown, path: Path): unknown {
+  function normalizeRecord(table: string, raw: unknown, path: Path): unknown {
     if (table === "edges" && isPair(raw)) {
-      this.warnings.add(path, "Interpreted a pair of IDs as a connection from the first to the second.");
+      warnings.add(path, "Interpreted a pair of IDs as a connection from the first to the second.");
       return { source: raw[0], target: raw[1] };
     }
     if (!isPlainRecord(raw)) return raw;
-    const aliased = this.#resolveAliases(withoutEmptyValues(raw), keyAliases.get(table) ?? {}, path);
-    const record = this.#numbers(aliased, numericRecordKeys.get(table) ?? new Set(), path);
-    const normalized = table === "nodes" ? this.#kind(record, path) : record;
+    const aliased = resolveAliases(withoutEmptyValues(raw), keyAliases.get(table) ?? {}, path);
+    const record = parseNumbers(aliased, numericRecordKeys.get(table) ?? new Set(), path);
+    const normalized = table === "nodes" ? resolveKind(record, path) : record;
     return mapValues(normalized, (key, value) => {
       const here = [...path, key];
-      if (table === "views") return mapItems(value, (item, index) => this.#record(key, item, [...here, index]));
+      if (table === "views") return mapItems(value, (item, index) => normalizeRecord(key, item, [...here, index]));
       if (key === "settings" && isPlainRecord(value))
-        return this.#numbers(value, this.#numericKeysOf(table, normalized), here);
+        return parseNumbers(value, numericKeysOf(table, normalized), here);
       const numbers = numericNestedKeys.get(key);
       if (numbers === undefined) return value;
-      if (isPlainRecord(value)) return this.#numbers(value, numbers, here);
+      if (isPlainRecord(value)) return parseNumbers(value, numbers, here);
       return mapItems(value, (item, index) => {
         if (!isPlainRecord(item)) return item;
-        const parsed = this.#numbers(item, numbers, [...here, index]);
-        return key === "latencyTargets" ? this.#percentile(parsed, [...here, index]) : parsed;
+        const parsed = parseNumbers(item, numbers, [...here, index]);
+        return key === "latencyTargets" ? normalizePercentile(parsed, [...here, index]) : parsed;
       });
     });
   }
 
-  #resolveAliases(record: Fields, names: Readonly<Record<string, string>>, path: Path): Fields {
+  function resolveAliases(record: Fields, names: Readonly<Record<string, string>>, path: Path): Fields {
     const presentAliases = Object.keys(names).filter((name) => Object.hasOwn(record, name));
     const resolved = presentAliases.filter((name) => !Object.hasOwn(record, names[name] ?? name));
     if (resolved.length === 0) return record;
-    for (const name of resolved) this.warnings.add([...path, name], `Interpreted "${name}" as "${names[name]}".`, true);
+    for (const name of resolved) warnings.add([...path, name], `Interpreted "${name}" as "${names[name]}".`, true);
     return Object.fromEntries(
       Object.entries(record).map(([key, value]) => [resolved.includes(key) ? (names[key] ?? key) : key, value]),
     );
   }
 
-  #kind(node: Fields, path: Path): Fields {
+  function resolveKind(node: Fields, path: Path): Fields {
     const kind = ownField(node, "kind");
-    if (typeof kind !== "string" || this.#kinds.has(kind)) return node;
-    const [resolved, other] = this.#kinds.findByAlias(kind);
+    if (typeof kind !== "string" || kinds.has(kind)) return node;
+    const [resolved, other] = kinds.findByAlias(kind);
     if (resolved === undefined || other !== undefined) return node;
-    this.warnings.add([...path, "kind"], `Interpreted component type ${quote(kind)} as "${resolved}".`);
+    warnings.add([...path, "kind"], `Interpreted component type ${quote(kind)} as "${resolved}".`);
     return { ...node, kind: resolved };
   }
 
-  #numericKeysOf(table: string, record: Fields): ReadonlySet<string> {
+  function numericKeysOf(table: string, record: Fields): ReadonlySet<string> {
     const kind = record["kind"];
     if (table === "edges") return numericEdgeKeys;
     if (table !== "nodes" || typeof kind !== "string") return new Set();
-    return getOrCreate(this.#numericKeysByKind, kind, () => new Set(this.#kinds.numericSettings(kind)));
+    return getOrCreate(numericKeysByKind, kind, () => new Set(kinds.numericSettings(kind)));
   }
 
-  #numbers(record: Fields, names: ReadonlySet<string>, path: Path): Fields {
+  function parseNumbers(record: Fields, names: ReadonlySet<string>, path: Path): Fields {
     return mapValues(record, (key, value) => {
       if (typeof value !== "string" || !names.has(key)) return value;
       const number = parseFieldNumber(key, value);
       if (number === null) return value;
       const isPlain = String(number) === value.trim();
       const message = isPlain ? "Converted a quoted number to a number." : `Interpreted ${quote(value)} as ${number}.`;
-      this.warnings.add([...path, key], message);
+      warnings.add([...path, key], message);
       return number;
     });
   }
 
   /** No SLO uses a percentile below 1, so a value such as 0.99 is a fraction and means p99. */
-  #percentile(target: Fields, path: Path): Fields {
+  function normalizePercentile(target: Fields, path: Path): Fields {
     const percentile = target["percentile"];
     if (typeof percentile !== "number" || percentile <= 0 || percentile >= 1) return target;
     const resolved = roundToDigits(percentile * 100, 12);
-    this.warnings.add([...path, "percentile"], `Interpreted percentile ${percentile} as ${resolved}.`);
+    warnings.add([...path, "percentile"], `Interpreted percentile ${percentile} as ${resolved}.`);
     return { ...target, percentile: resolved };
   }
+
+  return { value: normalizeFile(file), warnings: warnings.all };
 }
 
 function isPair(value: unknown): value is readonly [string, string] {

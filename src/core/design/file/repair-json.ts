@@ -64,16 +64,6 @@ interface RepairedJson {
   readonly extensions: readonly JsonExtension[];
 }
 
-/** Converts almost-valid JSON to strict JSON in a single linear-time pass. */
-export function repairJson(source: string): RepairedJson {
-  const { start, end, isFenced } = findDesignSpan(source);
-  const repairer = new JsonRepairer(source.slice(0, end));
-  if (isFenced) repairer.extensions.add("a code fence");
-  else if (start > 0) repairer.extensions.add("surrounding text");
-  const { out, extensions } = repairer.write(start);
-  return { text: out.toString(), sourceOffset: (offset) => out.sourceOffset(offset), extensions: [...extensions] };
-}
-
 const space = /[ \t\r\n]+/y;
 const unicodeSpace = /[\p{Zs}\p{Cf}\v\f\u0085\u2028\u2029]+/uy;
 const anySpace = /[\s\p{Z}\p{Cf}\u0085]+/uy;
@@ -98,69 +88,65 @@ const pythonLiterals: ReadonlyMap<string, string> = new Map([
 const doubleQuotes = '"“”„‟«»＂';
 const singleQuotes = "'‘’‚‛`´＇";
 
-class JsonRepairer {
-  readonly out: RewrittenText;
-  readonly extensions = new Set<JsonExtension>();
-  readonly #source: string;
+/** Converts almost-valid JSON to strict JSON in a single linear-time pass. */
+export function repairJson(input: string): RepairedJson {
+  const span = findDesignSpan(input);
+  const source = input.slice(0, span.end);
+  const extensions = new Set<JsonExtension>();
   /** For each quote style, the offset up to which no closing quote exists. This avoids rescanning a line. */
-  readonly #unclosedUntil = new Map<string, number>();
-  #depth = 0;
+  const unclosedUntil = new Map<string, number>();
+  let depth = 0;
+  const out = new RewrittenText(source);
 
-  constructor(source: string) {
-    this.#source = source;
-    this.out = new RewrittenText(source);
+  if (span.isFenced) extensions.add("a code fence");
+  else if (span.start > 0) extensions.add("surrounding text");
+  for (let at = span.start; at < source.length; ) {
+    const spaces = endOf(space, at);
+    out.copy(at, spaces);
+    const unicodeSpaceEnd = endOf(unicodeSpace, spaces);
+    if (unicodeSpaceEnd > spaces) replace(spaces, " ", "nonbreaking or invisible spaces");
+    const commentEnd = endOf(comment, unicodeSpaceEnd);
+    if (commentEnd > unicodeSpaceEnd) extensions.add("comments");
+    at = commentEnd > at ? commentEnd : writeToken(at);
   }
+  return { text: out.toString(), sourceOffset: (offset) => out.sourceOffset(offset), extensions: [...extensions] };
 
-  write(start: number): this {
-    for (let at = start; at < this.#source.length; ) {
-      const spaces = this.#endOf(space, at);
-      this.out.copy(at, spaces);
-      const unicodeSpaceEnd = this.#endOf(unicodeSpace, spaces);
-      if (unicodeSpaceEnd > spaces) this.#replace(spaces, " ", "nonbreaking or invisible spaces");
-      const commentEnd = this.#endOf(comment, unicodeSpaceEnd);
-      if (commentEnd > unicodeSpaceEnd) this.extensions.add("comments");
-      at = commentEnd > at ? commentEnd : this.#token(at);
-    }
-    return this;
-  }
-
-  #replace(from: number, text: string, extension: JsonExtension): void {
-    this.out.replace(from, text);
-    this.extensions.add(extension);
+  function replace(from: number, text: string, extension: JsonExtension): void {
+    out.replace(from, text);
+    extensions.add(extension);
   }
 
   /** Returns the end of the pattern's match at `at`, or `at` if there is no match. */
-  #endOf(pattern: RegExp, at: number): number {
+  function endOf(pattern: RegExp, at: number): number {
     pattern.lastIndex = at;
-    return pattern.test(this.#source) ? pattern.lastIndex : at;
+    return pattern.test(source) ? pattern.lastIndex : at;
   }
 
-  #afterTrivia(from: number): number {
+  function afterTrivia(from: number): number {
     for (let at = from; ; ) {
-      const next = this.#endOf(comment, this.#endOf(anySpace, at));
+      const next = endOf(comment, endOf(anySpace, at));
       if (next === at) return at;
       at = next;
     }
   }
 
   /** Writes the token at `at` and returns its end offset. */
-  #token(at: number): number {
-    const char = this.#source.charAt(at);
-    if (char === '"') return this.#doubleQuotedString(at);
+  function writeToken(at: number): number {
+    const char = source.charAt(at);
+    if (char === '"') return writeDoubleQuoted(at);
     if (doubleQuotes.includes(char))
-      return this.#alternateQuotedString(at, doubleQuotes, "typographic quotes") ?? this.#punctuation(at);
+      return writeAlternateQuoted(at, doubleQuotes, "typographic quotes") ?? writePunctuation(at);
     if (singleQuotes.includes(char))
-      return this.#alternateQuotedString(at, singleQuotes, "single quotes") ?? this.#punctuation(at);
-    return this.#word(at) ?? this.#number(at) ?? this.#punctuation(at);
+      return writeAlternateQuoted(at, singleQuotes, "single quotes") ?? writePunctuation(at);
+    return writeWord(at) ?? writeNumber(at) ?? writePunctuation(at);
   }
 
   /** Copies a double-quoted string. An unclosed string ends at the end of the line. */
-  #doubleQuotedString(from: number): number {
-    const source = this.#source;
+  function writeDoubleQuoted(from: number): number {
     let at = from + 1;
     while (at < source.length && source[at] !== '"' && source[at] !== "\n") at += source[at] === "\\" ? 2 : 1;
     const end = Math.min(source.length, source[at] === '"' ? at + 1 : at);
-    this.out.copy(from, end);
+    out.copy(from, end);
     return end;
   }
 
@@ -168,16 +154,16 @@ class JsonRepairer {
    * Converts a string that uses other quotes. A quote closes it only before a delimiter, so the apostrophe in "it's"
    * doesn't. Returns null if the string isn't closed on this line.
    */
-  #alternateQuotedString(from: number, quotes: string, extension: JsonExtension): number | null {
-    if (from < (this.#unclosedUntil.get(quotes) ?? 0)) return null;
-    const source = this.#source;
+  function writeAlternateQuoted(from: number, quotes: string, extension: JsonExtension): number | null {
+    if (from < (unclosedUntil.get(quotes) ?? 0)) return null;
+
     const pieces: string[] = [];
     let chunkStart = from + 1;
     let at = from + 1;
     for (; at < source.length && source[at] !== "\n"; at += 1) {
       const char = source.charAt(at);
-      if (quotes.includes(char) && this.#canEndString(at + 1)) {
-        this.#replace(from, `"${pieces.join("")}${source.slice(chunkStart, at)}"`, extension);
+      if (quotes.includes(char) && canEndString(at + 1)) {
+        replace(from, `"${pieces.join("")}${source.slice(chunkStart, at)}"`, extension);
         return at + 1;
       }
       if (char === '"') {
@@ -191,64 +177,64 @@ class JsonRepairer {
       pieces.push(source.slice(chunkStart, at - 1));
       chunkStart = at;
     }
-    this.#unclosedUntil.set(quotes, at);
+    unclosedUntil.set(quotes, at);
     return null;
   }
 
-  #canEndString(at: number): boolean {
-    const next = this.#endOf(anySpace, at);
-    return next >= this.#source.length || /^(?:[,:}\]，：｝］#]|\/[/*])/.test(this.#source.slice(next, next + 2));
+  function canEndString(at: number): boolean {
+    const next = endOf(anySpace, at);
+    return next >= source.length || /^(?:[,:}\]，：｝］#]|\/[/*])/.test(source.slice(next, next + 2));
   }
 
-  #word(at: number): number | null {
-    const end = this.#endOf(word, at);
+  function writeWord(at: number): number | null {
+    const end = endOf(word, at);
     if (end === at) return null;
-    const text = this.#source.slice(at, end);
+    const text = source.slice(at, end);
     const literal = pythonLiterals.get(text);
-    if (/[:：]/.test(this.#source.charAt(this.#afterTrivia(end)))) this.#replace(at, `"${text}"`, "unquoted keys");
-    else if (literal !== undefined) this.#replace(at, literal, "Python literals");
-    else this.out.copy(at, end);
+    if (/[:：]/.test(source.charAt(afterTrivia(end)))) replace(at, `"${text}"`, "unquoted keys");
+    else if (literal !== undefined) replace(at, literal, "Python literals");
+    else out.copy(at, end);
     return end;
   }
 
   /** Normalizes "+5", ".5", "5.", and "1_000". Leaves "010" unchanged because it could be octal. */
-  #number(at: number): number | null {
-    const end = this.#endOf(number, at);
+  function writeNumber(at: number): number | null {
+    const end = endOf(number, at);
     if (end === at) return null;
-    const text = this.#source.slice(at, end);
+    const text = source.slice(at, end);
     const normalized = text
       .replace("−", "-")
       .replace(/^\+/, "")
       .replace(/^(-?)\./, "$10.")
       .replace(/(\d)\.(?!\d)/, "$1")
       .replace(/(\d)_(?=\d)/g, "$1");
-    if (text === normalized || !jsonNumber.test(normalized)) this.out.copy(at, end);
-    else this.#replace(at, normalized, "invalid number formats");
+    if (text === normalized || !jsonNumber.test(normalized)) out.copy(at, end);
+    else replace(at, normalized, "invalid number formats");
     return end;
   }
 
-  #punctuation(at: number): number {
-    const char = this.#source.charAt(at);
+  function writePunctuation(at: number): number {
+    const char = source.charAt(at);
     const ascii = fullWidth.get(char) ?? char;
-    if (ascii === "," && /[}\]｝］]/.test(this.#source.charAt(this.#afterTrivia(at + 1)))) {
-      this.extensions.add("trailing commas");
+    if (ascii === "," && /[}\]｝］]/.test(source.charAt(afterTrivia(at + 1)))) {
+      extensions.add("trailing commas");
       return at + 1;
     }
-    if (ascii === char) this.out.copy(at, at + 1);
-    else this.#replace(at, ascii, "full-width punctuation");
-    if (ascii === "{" || ascii === "[") this.#depth += 1;
+    if (ascii === char) out.copy(at, at + 1);
+    else replace(at, ascii, "full-width punctuation");
+    if (ascii === "{" || ascii === "[") depth += 1;
     if (ascii !== "}" && ascii !== "]") return at + 1;
-    this.#depth -= 1;
-    return this.#depth === 0 ? this.#afterDesign(at + 1) : at + 1;
+    depth -= 1;
+    return depth === 0 ? afterDesign(at + 1) : at + 1;
   }
 
   /** Drops prose after the closing brace, unless it contains another brace or bracket that could start more JSON. */
-  #afterDesign(at: number): number {
-    const rest = this.#source.slice(at);
-    if (/^[\s;]*$/.test(rest)) return this.#source.length;
+  function afterDesign(at: number): number {
+    const rest = source.slice(at);
+    if (/^[\s;]*$/.test(rest)) return source.length;
     if (/[{[｛［]/.test(rest)) return at;
-    this.extensions.add("surrounding text");
-    return this.#source.length;
+    extensions.add("surrounding text");
+    return source.length;
   }
 }
 

@@ -8,7 +8,7 @@ import { checkDepth } from "../chart/chart.ts";
 import { maxPages, type Page, readPages } from "../chart/read-pages.ts";
 import { describeMissingFile } from "../chart/source-lines.ts";
 import { parseD2, type Statement } from "./parse.ts";
-import { keywordOf, ShapeTree, type TreeContext } from "./shape-tree.ts";
+import { buildShapeTree, keywordOf, type TreeContext } from "./shape-tree.ts";
 import { toChart } from "./to-chart.ts";
 
 const maxSteps = 300_000;
@@ -46,7 +46,7 @@ function findPages(input: ReadInput): readonly Page[] {
       /^(?:layers|scenarios|steps)$/.test(keywordAt(statement) ?? "");
     const lists = own.filter(isPageList);
     const read: Page["read"] = () => {
-      const chart = toChart(new ShapeTree(statements, context, page.at));
+      const chart = toChart(buildShapeTree(statements, context, page.at));
       for (const { message, at = page.at } of missing.values()) chart.warn(message, at);
       return chart;
     };

@@ -48,32 +48,33 @@ const isGlob = ({ text, isQuoted }: Segment): boolean => !isQuoted && text.inclu
 const isNull = (value: Value | undefined): boolean => value?.type === "plain" && value.text === "null";
 
 /** The shapes and connections that the statements of one D2 page declare. */
-export class ShapeTree {
+export interface ShapeTree {
   readonly root: Shape;
-  readonly edges: Edge[] = [];
-  /** The attributes of all classes, such as "store.shape". */
-  readonly #classes: Attributes = new Map();
-  readonly #context: TreeContext;
-  #shapeCount = 0;
-
-  constructor(statements: readonly Statement[], context: TreeContext, at: SourceLocation) {
-    this.#context = context;
-    this.root = createShape("", null, at);
-    this.#run(statements, this.root, 0);
-  }
-
+  readonly edges: readonly Edge[];
   /** Returns an attribute of a shape or an edge, or else of its classes. */
-  get({ attributes }: Shape | Edge, name: string): string | undefined {
+  get(item: Shape | Edge, name: string): string | undefined;
+}
+
+export function buildShapeTree(page: readonly Statement[], context: TreeContext, start: SourceLocation): ShapeTree {
+  const edges: Edge[] = [];
+  /** The attributes of all classes, such as "store.shape". */
+  const classAttributes: Attributes = new Map();
+  let shapeCount = 0;
+  const root = createShape("", null, start);
+  run(page, root, 0);
+  return { root, edges, get };
+
+  function get({ attributes }: Shape | Edge, name: string): string | undefined {
     const classes = (attributes.get("class") ?? "").toLowerCase().split(";", 20);
-    return attributes.get(name) ?? classes.map((id) => this.#classes.get(`${id.trim()}.${name}`)).findLast(Boolean);
+    return attributes.get(name) ?? classes.map((id) => classAttributes.get(`${id.trim()}.${name}`)).findLast(Boolean);
   }
 
-  #spend(steps: number, at: SourceLocation): void {
-    this.#context.stepsLeft -= steps;
-    if (this.#context.stepsLeft < 0) throw new ReadError("The diagram's imports, globs, or steps expand too much.", at);
+  function spend(steps: number, at: SourceLocation): void {
+    context.stepsLeft -= steps;
+    if (context.stepsLeft < 0) throw new ReadError("The diagram's imports, globs, or steps expand too much.", at);
   }
 
-  #run(statements: readonly Statement[], scope: Shape, depth: number): void {
+  function run(statements: readonly Statement[], scope: Shape, depth: number): void {
     // Variables are visible before their definition.
     const definesVariables = ({ paths }: Statement): boolean => keywordOf(paths[0]?.[0]) === "vars";
     for (const statement of [
@@ -82,101 +83,105 @@ export class ShapeTree {
     ]) {
       const { at, paths, arrows, value } = statement;
       checkDepth(depth, at);
-      this.#spend(1, at);
-      if (arrows.length > 0) this.#connect(statement, scope);
-      else if (paths[0] !== undefined) this.#declare(statement, paths[0], scope, depth);
-      else if (value?.type === "import") this.#run(this.#context.importFile(value.text, at), scope, depth + 1);
+      spend(1, at);
+      if (arrows.length > 0) connect(statement, scope);
+      else if (paths[0] !== undefined) declare(statement, paths[0], scope, depth);
+      else if (value?.type === "import") run(context.importFile(value.text, at), scope, depth + 1);
     }
   }
 
-  #declare(statement: Statement, path: Path, scope: Shape, depth: number): void {
+  function declare(statement: Statement, path: Path, scope: Shape, depth: number): void {
     const { at, value, block = [] } = statement;
     // A glob with a filter only styles shapes.
     if (block.some(({ paths }) => /^!?&/.test(paths[0]?.[0]?.text ?? ""))) return;
     const index = path.findIndex((segment) => keywordOf(segment) !== null);
     const [names, field] = index === -1 ? [path, []] : [path.slice(0, index), path.slice(index)];
     const keyword = keywordOf(field[0]);
-    for (const shape of this.#resolve(names, scope, at, true)) {
-      if (keyword === "classes") this.#assign(this.#classes, field.slice(1), statement, shape, depth);
-      else if (keyword === "vars") this.#assign(shape.variables, field.slice(1), statement, shape, depth);
+    for (const shape of resolve(names, scope, at, true)) {
+      if (keyword === "classes") assign(classAttributes, field.slice(1), statement, shape, depth);
+      else if (keyword === "vars") assign(shape.variables, field.slice(1), statement, shape, depth);
       else if (keyword === "layers" || keyword === "scenarios" || keyword === "steps") continue;
-      else if (keyword !== null) this.#assign(shape.attributes, field, statement, shape, depth);
+      else if (keyword !== null) assign(shape.attributes, field, statement, shape, depth);
       else if (isNull(value)) shape.parent?.children.delete(shape.id.toLowerCase());
       else {
-        if (value?.type === "import") this.#run(this.#context.importFile(value.text, at), shape, depth + 1);
+        if (value?.type === "import") run(context.importFile(value.text, at), shape, depth + 1);
         else if (value !== undefined) shape.attributes.set("label", substitute(value, scope));
         if (value?.type === "markdown" && !shape.attributes.has("shape")) shape.attributes.set("shape", "text");
-        this.#run(block, shape, depth + 1);
+        run(block, shape, depth + 1);
       }
     }
   }
 
   /** Stores a statement's value and the values in its block under their dotted keys. */
-  #assign(target: Attributes, path: Path, { at, value, block = [] }: Statement, scope: Shape, depth: number): void {
+  function assign(
+    target: Attributes,
+    path: Path,
+    { at, value, block = [] }: Statement,
+    scope: Shape,
+    depth: number,
+  ): void {
     checkDepth(depth, at);
-    this.#spend(1, at);
+    spend(1, at);
     const key = path.map(({ text }) => text.toLowerCase()).join(".");
     if (isNull(value)) target.delete(key);
     else if (value !== undefined && value.type !== "import")
       target.set(key === "" ? "label" : key, substitute(value, scope));
-    for (const inner of value?.type === "import" ? this.#context.importFile(value.text, at) : block)
-      this.#assign(target, [...path, ...(inner.paths[0] ?? [])], inner, scope, depth + 1);
+    for (const inner of value?.type === "import" ? context.importFile(value.text, at) : block)
+      assign(target, [...path, ...(inner.paths[0] ?? [])], inner, scope, depth + 1);
   }
 
-  #connect(statement: Statement, outer: Shape): void {
+  function connect(statement: Statement, outer: Shape): void {
     const { at, paths, arrows, reference, value } = statement;
-    const scope = this.#resolve(reference?.scope ?? [], outer, at, false)[0] ?? outer;
+    const scope = resolve(reference?.scope ?? [], outer, at, false)[0] ?? outer;
     // In a sequence diagram, a group's connections refer to the diagram's actors.
     let diagram: Shape | null = scope;
-    while (diagram !== null && this.get(diagram, "shape") !== "sequence_diagram") diagram = diagram.parent;
-    const ends = paths.map((path) =>
-      this.#resolve(diagram ? path.slice(0, 1) : path, diagram ?? scope, at, !reference),
-    );
+    while (diagram !== null && get(diagram, "shape") !== "sequence_diagram") diagram = diagram.parent;
+    const ends = paths.map((path) => resolve(diagram ? path.slice(0, 1) : path, diagram ?? scope, at, !reference));
     for (const [index, arrow] of arrows.entries()) {
       const [lefts = [], rights = []] = ends.slice(index, index + 2);
       if (reference === undefined && !isNull(value)) {
-        checkCount(this.edges.length + lefts.length * rights.length, "connections", at);
+        checkCount(edges.length + lefts.length * rights.length, "connections", at);
         const added = lefts.flatMap((left) =>
           rights.map((right) => ({ left, right, arrow, at, attributes: new Map() })),
         );
-        for (const { attributes } of added) this.#assign(attributes, [], statement, scope, 0);
-        this.edges.push(...added);
+        for (const { attributes } of added) assign(attributes, [], statement, scope, 0);
+        edges.push(...added);
         continue;
       }
-      this.#spend(this.edges.length / 20, at);
+      spend(edges.length / 20, at);
       const [leftSet, rightSet] = [new Set(lefts), new Set(rights)];
-      const all = this.edges.filter(({ left, right }) => leftSet.has(left) && rightSet.has(right));
+      const all = edges.filter(({ left, right }) => leftSet.has(left) && rightSet.has(right));
       const { index: position = null, field = [] } = reference ?? {};
       for (const { attributes } of position === null ? all : all.slice(position, position + 1)) {
         if (isNull(value) && field.length === 0) attributes.set("style.opacity", "0");
-        else this.#assign(attributes, field, statement, scope, 0);
+        else assign(attributes, field, statement, scope, 0);
       }
     }
   }
 
   /** Returns the shapes that a path names. A glob matches only the shapes that exist so far. */
-  #resolve(path: Path, scope: Shape, at: SourceLocation, creates: boolean): readonly Shape[] {
+  function resolve(path: Path, scope: Shape, at: SourceLocation, creates: boolean): readonly Shape[] {
     let shapes: readonly Shape[] = [scope];
     let mayCreate = creates;
     for (const segment of path) {
       const id = substitute({ text: segment.text, type: "plain" }, scope);
       mayCreate &&= !isGlob(segment);
       shapes = shapes.flatMap((shape) => {
-        this.#spend(isGlob(segment) ? shape.children.size : 1, at);
+        spend(isGlob(segment) ? shape.children.size : 1, at);
         if (id === "_" && !segment.isQuoted) return shape.parent ?? shape;
         if (isGlob(segment)) return [...shape.children].flatMap(([key, child]) => (matchesGlob(key, id) ? child : []));
-        return shape.children.get(id.toLowerCase()) ?? (mayCreate ? this.#create(id, shape, at) : []);
+        return shape.children.get(id.toLowerCase()) ?? (mayCreate ? create(id, shape, at) : []);
       });
     }
     return shapes;
   }
 
-  #create(id: string, parent: Shape, at: SourceLocation): Shape {
+  function create(id: string, parent: Shape, at: SourceLocation): Shape {
     const shape = createShape(id, parent, at);
     checkDepth(shape.depth, at);
     // Table columns count here but aren't components, so the limit is looser than the chart's.
-    this.#shapeCount += 1;
-    checkCount(this.#shapeCount / 10, "components", at);
+    shapeCount += 1;
+    checkCount(shapeCount / 10, "components", at);
     parent.children.set(id.toLowerCase(), shape);
     return shape;
   }

@@ -35,46 +35,31 @@ export interface JourneyDependency {
  * - Retries and later rounds of a call loop change nothing.
  */
 export function journeyDependencies(compiled: CompiledDesign, sources: OutageSources): readonly JourneyDependency[] {
-  const builder = new DependencyBuilder(compiled, sources);
-  return compiled.model.journeys.map(({ routine }) => builder.ofJourney(routine));
-}
+  const graph = new DependencyGraph();
+  const byNode = new Map<string, Dependency>();
+  const byRoutine = new Map<number, Dependency>();
+  let multiKeyCalls: ReadonlyMap<number, MultiKeyCall> = new Map();
 
-class DependencyBuilder {
-  private readonly graph = new DependencyGraph();
-  private readonly compiled: CompiledDesign;
-  private readonly sources: OutageSources;
-  private readonly byNode = new Map<string, Dependency>();
-  private readonly byRoutine = new Map<number, Dependency>();
-  private multiKeyCalls: ReadonlyMap<number, MultiKeyCall> = new Map();
-
-  constructor(compiled: CompiledDesign, sources: OutageSources) {
-    this.compiled = compiled;
-    this.sources = sources;
-  }
-
-  ofJourney(start: number): JourneyDependency {
-    const { graph, compiled, sources } = this;
+  function ofJourney(start: number): JourneyDependency {
     const routines = calleesFirst(compiled.model, start);
-    this.multiKeyCalls = findMultiKeyCalls(compiled, sources, routines);
-    const multiKeyNodes = new Set([...this.multiKeyCalls.values()].map(({ node }) => node));
+    multiKeyCalls = findMultiKeyCalls(compiled, sources, routines);
+    const multiKeyNodes = new Set([...multiKeyCalls.values()].map(({ node }) => node));
     for (const index of routines) {
       const routine = compiled.model.routines[index];
       if (routine === undefined) throw new Error(`No routine ${index}`);
       // A sync write to a replica requires all of its instances.
       const everyInstance = routine.operation === "write" ? sources.anyKey[routine.node]?.everyInstance : undefined;
       const needs = graph.all([
-        routine.edge === null
-          ? this.ofNode(routine.node, multiKeyNodes.has(routine.node), routine.operation)
-          : graph.always,
+        routine.edge === null ? ofNode(routine.node, multiKeyNodes.has(routine.node), routine.operation) : graph.always,
         everyInstance === undefined
           ? graph.always
-          : graph.all([graph.component(everyInstance), this.ofZones(routine.node, 0, "all")]),
-        this.canServeStale(routine) ? graph.always : this.ofProgram(routine.program),
+          : graph.all([graph.component(everyInstance), ofZones(routine.node, 0, "all")]),
+        canServeStale(routine) ? graph.always : ofProgram(routine.program),
       ]);
-      this.byRoutine.set(index, needs);
+      byRoutine.set(index, needs);
     }
-    const multiKey = new Set([...this.multiKeyCalls.values()].flatMap(({ components }) => components));
-    const needs = this.byRoutine.get(start) ?? graph.always;
+    const multiKey = new Set([...multiKeyCalls.values()].flatMap(({ components }) => components));
+    const needs = byRoutine.get(start) ?? graph.always;
     return {
       needs,
       failures: new RequestFailures(needs),
@@ -87,21 +72,20 @@ class DependencyBuilder {
   }
 
   /** A node needs its instances, its containers (such as its zone), and no failure that it shares with its copies. */
-  private ofInstances(index: number, shift: number, operation?: Operation): Dependency {
-    const { nodes, design, nodeById } = this.compiled.resolved;
+  function ofInstances(index: number, shift: number, operation?: Operation): Dependency {
+    const { nodes, design, nodeById } = compiled.resolved;
     const node = nodes[index]?.node;
     if (node === undefined) throw new Error(`No node ${index}`);
     const containers = containersOf(design.nodes, node).map(({ id }) => nodeById.get(id)?.index);
-    const { commonCauseIndex, largerQuorum } = this.sources.anyKey[index] ?? {};
+    const { commonCauseIndex, largerQuorum } = sources.anyKey[index] ?? {};
     const isSmaller = operation !== largerQuorum?.operation;
     const components = [index, commonCauseIndex, isSmaller ? undefined : largerQuorum?.index, ...containers];
-    const own = components.filter((each) => each !== undefined).map((each) => this.graph.component(each));
-    return this.graph.all([...own, this.ofZones(index, shift, isSmaller ? largerQuorum?.otherQuorum : undefined)]);
+    const own = components.filter((each) => each !== undefined).map((each) => graph.component(each));
+    return graph.all([...own, ofZones(index, shift, isSmaller ? largerQuorum?.otherQuorum : undefined)]);
   }
 
   /** A replica group needs the zones of enough of its machines. */
-  private ofZones(index: number, shift: number, quorum?: number | "all"): Dependency {
-    const { graph, compiled, sources } = this;
+  function ofZones(index: number, shift: number, quorum?: number | "all"): Dependency {
     const placement = compiled.resolved.placements?.get(index);
     if (placement === undefined) return graph.always;
     const { units, needed, zones } = placement;
@@ -112,15 +96,12 @@ class DependencyBuilder {
     return quorum === "all" ? graph.all(machines) : graph.atLeast(quorum ?? needed, machines);
   }
 
-  private ofNode(index: number, needsAllShards = false, operation?: Operation): Dependency {
-    const { graph, compiled, sources } = this;
-    return getOrCreate(this.byNode, `${index} ${needsAllShards} ${operation}`, () => {
+  function ofNode(index: number, needsAllShards = false, operation?: Operation): Dependency {
+    return getOrCreate(byNode, `${index} ${needsAllShards} ${operation}`, () => {
       const offset = sources.failovers.findIndex(({ node }) => node.index === index);
       const candidates = [index, ...(sources.failovers[offset]?.replicas ?? []).map((replica) => replica.index)];
       const groups = (compiled.resolved.placements?.get(index)?.shifts ?? [1]).flatMap((weight, shift) =>
-        weight === 0
-          ? []
-          : { weight, needs: graph.any(candidates.map((each) => this.ofInstances(each, shift, operation))) },
+        weight === 0 ? [] : { weight, needs: graph.any(candidates.map((each) => ofInstances(each, shift, operation))) },
       );
       return graph.all([
         offset < 0 ? graph.always : graph.component(compiled.resolved.nodes.length + offset),
@@ -129,29 +110,27 @@ class DependencyBuilder {
     });
   }
 
-  private ofCall(call: number): Dependency {
-    const { graph } = this;
-    const site = this.compiled.model.calls[call];
+  function ofCall(call: number): Dependency {
+    const site = compiled.model.calls[call];
     if (site === undefined) throw new Error(`No call site ${call}`);
     // A callee that hasn't been processed yet is part of a call loop.
-    let needs = this.byRoutine.get(site.routine) ?? graph.always;
-    const multiKey = this.multiKeyCalls.get(call);
+    let needs = byRoutine.get(site.routine) ?? graph.always;
+    const multiKey = multiKeyCalls.get(call);
     if (multiKey !== undefined) {
       const shards = multiKey.components.map((component) => graph.component(component));
       needs = graph.sometimes(multiKey.shardFraction, needs, graph.assumingUp(needs, shards));
     }
     // Unless the proxy fails open, every request needs what the health check needs.
-    return site.proxy?.upstream.failOpenThreshold === null ? graph.all([needs, this.ofDeepCheck(site)]) : needs;
+    return site.proxy?.upstream.failOpenThreshold === null ? graph.all([needs, ofDeepCheck(site)]) : needs;
   }
 
-  private ofDeepCheck({ proxy, edge }: CallSite): Dependency {
+  function ofDeepCheck({ proxy, edge }: CallSite): Dependency {
     const checked = proxy?.upstream.targets.find((target) => target.edge === edge)?.dependencies ?? [];
-    return this.graph.all(checked.map(({ node }) => this.ofNode(node, true)));
+    return graph.all(checked.map(({ node }) => ofNode(node, true)));
   }
 
-  private ofProgram(program: Program): Dependency {
-    const { graph } = this;
-    const ofEach = (steps: readonly Program[]): Dependency[] => steps.map((step) => this.ofProgram(step));
+  function ofProgram(program: Program): Dependency {
+    const ofEach = (steps: readonly Program[]): Dependency[] => steps.map((step) => ofProgram(step));
     switch (program.op) {
       case "work":
       case "delay":
@@ -161,38 +140,37 @@ class DependencyBuilder {
       case "reject":
         return program.probability < 1 ? graph.always : graph.never;
       case "call":
-        return this.ofCall(program.call);
+        return ofCall(program.call);
       case "hold":
-        return this.ofProgram(program.body);
+        return ofProgram(program.body);
       case "repeat":
-        return graph.repeat(program.meanCalls, this.ofProgram(program.step));
+        return graph.repeat(program.meanCalls, ofProgram(program.step));
       case "sequence":
         return graph.all(ofEach(program.steps));
       case "parallel":
         return graph.atLeast(program.needed ?? program.branches.length, ofEach(program.branches));
       case "choice":
         return graph.mix(
-          program.options.map(({ probability, step }) => ({ weight: probability, needs: this.ofProgram(step) })),
+          program.options.map(({ probability, step }) => ({ weight: probability, needs: ofProgram(step) })),
         );
       case "route":
-        return this.ofRoute(program);
+        return ofRoute(program);
       case "fallback":
         return graph.any(ofEach([program.attempt, program.otherwise]));
       case "lookup":
-        return this.ofLookup(program);
+        return ofLookup(program);
     }
   }
 
-  private ofRoute({ options, isByKey }: Pick<Program & { op: "route" }, "options" | "isByKey">): Dependency {
-    const { graph } = this;
+  function ofRoute({ options, isByKey }: Pick<Program & { op: "route" }, "options" | "isByKey">): Dependency {
     const targets = options
       .filter(({ fraction }) => fraction > 0)
-      .map((option) => ({ option, weight: option.fraction, needs: this.ofProgram(option.step) }));
+      .map((option) => ({ option, weight: option.fraction, needs: ofProgram(option.step) }));
     if (isByKey === true || options.length === 1 || targets.every(({ needs }) => needs === graph.always))
       return graph.mix(targets);
-    const copies = targets.map((target) => ({ ...target, ...this.healthCheckOf(target.option) }));
+    const copies = targets.map((target) => ({ ...target, ...healthCheckOf(target.option) }));
     const spares = options.flatMap(({ isSpare, ...option }) => (isSpare === true ? [{ ...option, fraction: 1 }] : []));
-    if (spares.length > 0) return graph.balance(copies, this.ofRoute({ options: spares }));
+    if (spares.length > 0) return graph.balance(copies, ofRoute({ options: spares }));
     return graph.balance(
       copies,
       copies.some(({ canSucceedUnhealthy }) => canSucceedUnhealthy) ? graph.mix(targets) : graph.never,
@@ -200,35 +178,33 @@ class DependencyBuilder {
   }
 
   /** A router can tell that a copy is down. It notices the copy's dependencies only if its health check calls them. */
-  private healthCheckOf({ step, target }: RouteOption): { check: Dependency; canSucceedUnhealthy: boolean } {
-    const { graph, compiled } = this;
+  function healthCheckOf({ step, target }: RouteOption): { check: Dependency; canSucceedUnhealthy: boolean } {
     const site = compiled.model.calls[firstSyncCallOf(step) ?? -1];
     const node = target ?? compiled.resolved.edges[site?.edge ?? -1]?.target.index;
     if (site === undefined || node === undefined) return { check: graph.always, canSucceedUnhealthy: false };
-    const deepCheck = this.ofDeepCheck(site);
+    const deepCheck = ofDeepCheck(site);
     return {
-      check: graph.all([this.ofNode(node, true), deepCheck]),
+      check: graph.all([ofNode(node, true), deepCheck]),
       canSucceedUnhealthy: deepCheck !== graph.always || step.op !== "call",
     };
   }
 
-  private ofLookup(lookup: Extract<Program, { op: "lookup" }>): Dependency {
-    const { graph, compiled } = this;
-    const [cacheOnHit, cacheOnMiss] = [this.ofCall(lookup.callOnHit), this.ofCall(lookup.callOnMiss)];
-    const [hit, miss] = [this.ofProgram(lookup.hit), this.ofProgram(lookup.miss)];
+  function ofLookup(lookup: Extract<Program, { op: "lookup" }>): Dependency {
+    const [cacheOnHit, cacheOnMiss] = [ofCall(lookup.callOnHit), ofCall(lookup.callOnMiss)];
+    const [hit, miss] = [ofProgram(lookup.hit), ofProgram(lookup.miss)];
     if (firstSyncCallOf(lookup.miss) === undefined)
       return graph.sometimes(lookup.hitRatio, graph.all([cacheOnHit, hit]), graph.all([cacheOnMiss, miss]));
     const cache = calledRoutine(compiled.model, lookup.callOnMiss);
     const cached = graph.all([hit, graph.any([cacheOnHit, miss])]);
-    return cache !== undefined && this.canServeStale(cache) ? cached : graph.sometimes(lookup.hitRatio, cached, miss);
+    return cache !== undefined && canServeStale(cache) ? cached : graph.sometimes(lookup.hitRatio, cached, miss);
   }
 
   /** Whether the request is a read at a cache that can serve stale data while its origin is down. */
-  private canServeStale({ edge, node, operation }: Routine): boolean {
-    return (
-      edge === null && operation !== "write" && this.compiled.resolved.nodes[node]?.expectations.servesStale === true
-    );
+  function canServeStale({ edge, node, operation }: Routine): boolean {
+    return edge === null && operation !== "write" && compiled.resolved.nodes[node]?.expectations.servesStale === true;
   }
+
+  return compiled.model.journeys.map(({ routine }) => ofJourney(routine));
 }
 
 /** A call to a partitioned node at which one request can need several shards. */

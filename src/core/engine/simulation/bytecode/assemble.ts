@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { AnalysisModel, MultiKeyLookup, Program, Routine, TimeDistribution } from "../../model/analysis-model.ts";
 import * as instruction from "../kernel/operations.ts";
 import type { SimulationBehavior } from "../plan.ts";
@@ -18,199 +19,188 @@ interface AssemblyContext {
 
 /** Compiles all request handlers of a model into one instruction list. */
 export function assemble(model: AnalysisModel, behavior: SimulationBehavior): Code {
-  return new Assembler(model, behavior).assemble();
-}
-
-class Assembler {
-  private readonly operation: number[] = [];
-  private readonly a: number[] = [];
-  private readonly b: number[] = [];
-  private readonly onFail: number[] = [];
-  private readonly distributions: TimeDistribution[] = [];
-  private readonly distributionIndex = new Map<string, number>();
-  private readonly means: number[] = [];
-  private readonly options: ChoiceTable[] = [];
-  private readonly routes: Route[] = [];
-  private readonly branches: Branches[] = [];
-  private readonly lookups: Lookup[] = [];
+  const operations: number[] = [];
+  const operandsA: number[] = [];
+  const operandsB: number[] = [];
+  const failureTargets: number[] = [];
+  const distributions: TimeDistribution[] = [];
+  const distributionIndex = new Map<string, number>();
+  const meanTable: number[] = [];
+  const choiceTables: ChoiceTable[] = [];
+  const routes: Route[] = [];
+  const branchTables: Branches[] = [];
+  const lookups: Lookup[] = [];
   /** Code that runs as a subtask of a request. It's emitted after the code that starts it. */
-  private readonly pending: { readonly emitProgram: () => void }[] = [];
-  private readonly model: AnalysisModel;
-  private readonly behavior: SimulationBehavior;
-  private readonly edgeRoutineCalls: ReadonlySet<string>;
-  private readonly failAddress: number;
+  const pending: (() => void)[] = [];
+  const edgeRoutineCalls = findEdgeRoutineCalls(model);
+  const failAddress = emit(instruction.failed, 0, 0, 0);
 
-  constructor(model: AnalysisModel, behavior: SimulationBehavior) {
-    this.model = model;
-    this.behavior = behavior;
-    this.edgeRoutineCalls = findEdgeRoutineCalls(model);
-    this.failAddress = this.emit(instruction.failed, 0, 0, 0);
-  }
-
-  assemble(): Code {
-    const { model } = this;
-    const entries = model.routines.map((routine) => this.emitRoutine(routine));
-    const attempts = model.calls.map((call, index) => {
-      const inEdgeRoutine = this.isInEdgeRoutine(call.routine, call.edge);
-      const first = this.emit(instruction.call, index, inEdgeRoutine ? 1 : 0, this.failAddress);
-      this.emit(instruction.done, 0, 0, this.failAddress);
-      return first;
-    });
-    const sends = model.calls.map((_, index) => {
-      const first = this.emit(instruction.call, index, 0, this.failAddress);
-      this.emit(instruction.done, 0, 0, this.failAddress);
-      return first;
-    });
-    for (let next = this.pending.pop(); next !== undefined; next = this.pending.pop()) next.emitProgram();
-    return {
-      operation: Int32Array.from(this.operation),
-      a: Int32Array.from(this.a),
-      b: Int32Array.from(this.b),
-      onFail: Int32Array.from(this.onFail),
-      entries,
-      attempts,
-      sends,
-      distributions: this.distributions,
-      means: this.means,
-      options: this.options,
-      routes: this.routes,
-      branches: this.branches,
-      lookups: this.lookups,
-    };
-  }
+  const entries = model.routines.map((routine) => emitRoutine(routine));
+  const attempts = model.calls.map((call, index) => {
+    const inEdgeRoutine = isInEdgeRoutine(call.routine, call.edge);
+    return emitCall(index, inEdgeRoutine ? 1 : 0);
+  });
+  const sends = model.calls.map((_, index) => emitCall(index, 0));
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) next();
+  return {
+    operation: Int32Array.from(operations),
+    a: Int32Array.from(operandsA),
+    b: Int32Array.from(operandsB),
+    onFail: Int32Array.from(failureTargets),
+    entries,
+    attempts,
+    sends,
+    distributions,
+    means: meanTable,
+    options: choiceTables,
+    routes,
+    branches: branchTables,
+    lookups,
+  };
 
   /**
    * Returns true if the call is made from the handler for an edge's connection pool or link. The edge's metrics then
    * count the call to that handler instead of this one.
    */
-  private isInEdgeRoutine(routine: number, edge: number): boolean {
-    const target = this.model.routines[routine];
-    return target?.edge === null && this.edgeRoutineCalls.has(`${edge}|${routine}`);
+  function isInEdgeRoutine(routine: number, edge: number): boolean {
+    const target = model.routines[routine];
+    return target?.edge === null && edgeRoutineCalls.has(`${edge}|${routine}`);
   }
 
-  private emitRoutine(routine: Routine): number {
-    const context = { currentRoutine: routine, onFail: this.failAddress, holdsServer: false, isInLoop: false };
-    const first = this.operation.length;
+  function emitRoutine(routine: Routine): number {
+    const context = { currentRoutine: routine, onFail: failAddress, holdsServer: false, isInLoop: false };
+    const first = operations.length;
     if (routine.edge === null) {
-      this.emit(instruction.enter, routine.node, 0, this.failAddress);
+      emit(instruction.enter, routine.node, 0, failAddress);
       const writes =
-        this.behavior.nodes[routine.node]?.cache != null &&
-        (routine.operation ?? this.behavior.journeys[routine.journey]?.operation) === "write";
-      if (writes) this.emit(instruction.cacheWrite, routine.node, 0, this.failAddress);
+        behavior.nodes[routine.node]?.cache != null &&
+        (routine.operation ?? behavior.journeys[routine.journey]?.operation) === "write";
+      if (writes) emit(instruction.cacheWrite, routine.node, 0, failAddress);
     }
-    this.emitProgram(routine.program, context);
-    this.emit(instruction.done, 0, 0, this.failAddress);
+    emitProgram(routine.program, context);
+    emitDone();
     return first;
   }
 
-  private emit(operation: number, a: number, b: number, onFail: number): number {
-    this.operation.push(operation);
-    this.a.push(a);
-    this.b.push(b);
-    this.onFail.push(onFail);
-    return this.operation.length - 1;
+  function emit(operation: number, a: number, b: number, onFail: number): number {
+    operations.push(operation);
+    operandsA.push(a);
+    operandsB.push(b);
+    failureTargets.push(onFail);
+    return operations.length - 1;
   }
 
-  private get nextAddress(): number {
-    return this.operation.length;
+  /** The caller sets the destination once it's known. */
+  function emitJump({ onFail }: AssemblyContext): number {
+    return emit(instruction.jump, 0, 0, onFail);
   }
 
-  private internDistribution(time: TimeDistribution): number {
+  function emitDone(): void {
+    emit(instruction.done, 0, 0, failAddress);
+  }
+
+  /** Emits a subtask that makes one call. */
+  function emitCall(call: number, counted: number): number {
+    const first = emit(instruction.call, call, counted, failAddress);
+    emitDone();
+    return first;
+  }
+
+  function nextAddress(): number {
+    return operations.length;
+  }
+
+  function internDistribution(time: TimeDistribution): number {
     const key = `${time.meanMs}|${time.variability}|${JSON.stringify(time.shape)}`;
-    const existing = this.distributionIndex.get(key);
-    if (existing !== undefined) return existing;
-    this.distributionIndex.set(key, this.distributions.length);
-    return this.distributions.push(time) - 1;
+    return getOrCreate(distributionIndex, key, () => distributions.push(time) - 1);
   }
 
   /** Defers compiling code that runs as a subtask. `onEmitted` later receives the address of its first instruction. */
-  private deferToChildFrame(program: Program, context: AssemblyContext, onEmitted: (first: number) => void): void {
-    this.pending.push({
-      emitProgram: () => {
-        onEmitted(this.nextAddress);
-        this.emitProgram(program, { ...context, onFail: this.failAddress, holdsServer: false, isInLoop: false });
-        this.emit(instruction.done, 0, 0, this.failAddress);
-      },
+  function deferToChildFrame(program: Program, context: AssemblyContext, onEmitted: (first: number) => void): void {
+    pending.push(() => {
+      onEmitted(nextAddress());
+      emitProgram(program, { ...context, onFail: failAddress, holdsServer: false, isInLoop: false });
+      emitDone();
     });
   }
 
-  private emitProgram(program: Program, context: AssemblyContext): void {
+  function emitProgram(program: Program, context: AssemblyContext): void {
     const { onFail } = context;
     switch (program.op) {
       case "sequence":
-        for (const step of program.steps) this.emitProgram(step, context);
+        for (const step of program.steps) emitProgram(step, context);
         return;
       case "work":
-        this.emit(instruction.work, program.station, this.internDistribution(program.demand), onFail);
+        emit(instruction.work, program.station, internDistribution(program.demand), onFail);
         return;
       case "delay":
-        this.emit(instruction.delay, this.internDistribution(program.time), program.isService ? 1 : 0, onFail);
+        emit(instruction.delay, internDistribution(program.time), program.isService ? 1 : 0, onFail);
         return;
       case "hold":
-        this.emitHold(program, context);
+        emitHold(program, context);
         return;
       case "call":
-        this.emit(instruction.call, program.call, context.currentRoutine.edge === null ? 0 : 1, onFail);
+        emit(instruction.call, program.call, context.currentRoutine.edge === null ? 0 : 1, onFail);
         return;
       case "send":
-        this.emit(instruction.send, program.call, 0, onFail);
+        emit(instruction.send, program.call, 0, onFail);
         return;
       case "parallel":
-        this.emitParallel(program, context);
+        emitParallel(program, context);
         return;
       case "choice":
-        this.emitChoice(program, context);
+        emitChoice(program, context);
         return;
       case "route":
-        this.emitRoute(program, context);
+        emitRoute(program, context);
         return;
       case "repeat":
-        this.emitRepeat(program.meanCalls, program.step, context);
+        emitRepeat(program.meanCalls, program.step, context);
         return;
       case "lookup":
-        this.emitLookup(program, context);
+        emitLookup(program, context);
         return;
       case "fallback":
-        this.emitFallback(program, context);
+        emitFallback(program, context);
         return;
       case "reject":
-        this.emit(instruction.reject, this.means.push(program.probability) - 1, 0, onFail);
+        emit(instruction.reject, meanTable.push(program.probability) - 1, 0, onFail);
         return;
       case "limit":
-        this.emit(instruction.limit, program.limiter, 0, onFail);
+        emit(instruction.limit, program.limiter, 0, onFail);
         return;
     }
   }
 
-  private emitHold(program: Extract<Program, { op: "hold" }>, context: AssemblyContext): void {
+  function emitHold(program: Extract<Program, { op: "hold" }>, context: AssemblyContext): void {
     if (context.holdsServer) {
-      const block = this.emit(instruction.block, 0, 0, context.onFail);
-      this.deferToChildFrame(program, context, (first) => {
-        this.a[block] = first;
+      const block = emit(instruction.block, 0, 0, context.onFail);
+      deferToChildFrame(program, context, (first) => {
+        operandsA[block] = first;
       });
       return;
     }
-    this.emit(instruction.hold, program.station, 0, context.onFail);
-    const skip = this.emit(instruction.jump, 0, 0, context.onFail);
-    const releaseFailed = this.emit(instruction.releaseFailed, 0, 0, context.onFail);
-    this.a[skip] = this.nextAddress;
+    emit(instruction.hold, program.station, 0, context.onFail);
+    const skip = emitJump(context);
+    const releaseFailed = emit(instruction.releaseFailed, 0, 0, context.onFail);
+    operandsA[skip] = nextAddress();
     const bodyContext = { ...context, onFail: releaseFailed, holdsServer: true };
-    const first = this.nextAddress;
-    this.emitProgram(program.body, bodyContext);
+    const first = nextAddress();
+    emitProgram(program.body, bodyContext);
     // If the code that holds the server starts with a delay, count that delay as service time.
-    if (this.operation[first] === instruction.delay) this.b[first] = 1;
-    this.emit(instruction.release, 0, 0, context.onFail);
+    if (operations[first] === instruction.delay) operandsB[first] = 1;
+    emit(instruction.release, 0, 0, context.onFail);
   }
 
-  private emitParallel(program: Extract<Program, { op: "parallel" }>, context: AssemblyContext): void {
+  function emitParallel(program: Extract<Program, { op: "parallel" }>, context: AssemblyContext): void {
     const targets: number[] = [];
     const means: number[] = [];
-    const table = this.branches.push({ targets, means }) - 1;
-    this.emit(instruction.parallel, table, program.needed ?? -1, context.onFail);
+    const table = branchTables.push({ targets, means }) - 1;
+    emit(instruction.parallel, table, program.needed ?? -1, context.onFail);
     for (const [branchIndex, branch] of program.branches.entries()) {
       if (branch.op !== "repeat") {
         means[branchIndex] = -1;
-        this.deferToChildFrame(branch, context, (first) => {
+        deferToChildFrame(branch, context, (first) => {
           targets[branchIndex] = first;
         });
         continue;
@@ -218,22 +208,20 @@ class Assembler {
       // The repeat count is sampled before the branch starts, so the caller doesn't wait for a branch that runs zero
       // times.
       means[branchIndex] = branch.meanCalls;
-      this.pending.push({
-        emitProgram: () => {
-          const begin = this.nextAddress;
-          targets[branchIndex] = begin;
-          this.emitProgram(branch.step, { ...context, onFail: this.failAddress, holdsServer: false, isInLoop: true });
-          this.emit(instruction.endRepeat, begin, 0, this.failAddress);
-          this.emit(instruction.done, 0, 0, this.failAddress);
-        },
+      pending.push(() => {
+        const begin = nextAddress();
+        targets[branchIndex] = begin;
+        emitProgram(branch.step, { ...context, onFail: failAddress, holdsServer: false, isInLoop: true });
+        emit(instruction.endRepeat, begin, 0, failAddress);
+        emitDone();
       });
     }
   }
 
-  private emitChoice(program: Extract<Program, { op: "choice" }>, context: AssemblyContext): void {
+  function emitChoice(program: Extract<Program, { op: "choice" }>, context: AssemblyContext): void {
     const [hit, miss] = program.options;
     if (program.cache !== undefined && hit !== undefined && miss !== undefined && program.options.length === 2) {
-      this.emitReadThrough(
+      emitReadThrough(
         program.cache,
         program.keys ?? { count: 1, hitRatio: hit.probability },
         hit.step,
@@ -249,92 +237,88 @@ class Assembler {
       total += probability;
       cumulative.push(total);
     }
-    const table = this.options.push({ cumulative: program.maxMisses ?? cumulative, targets }) - 1;
+    const table = choiceTables.push({ cumulative: program.maxMisses ?? cumulative, targets }) - 1;
     const refreshed = program.refreshed ?? -1;
     // If the cache doesn't refresh entries at a set fraction of their TTL, refreshes happen at random.
-    const isSampled = (this.behavior.nodes[refreshed]?.cache?.refreshAfterFraction ?? null) === null;
+    const isSampled = (behavior.nodes[refreshed]?.cache?.refreshAfterFraction ?? null) === null;
     const choiceOpcode = program.maxMisses === undefined ? instruction.choice : instruction.choiceByMisses;
-    this.emit(isSampled ? choiceOpcode : instruction.refresh, table, refreshed, context.onFail);
-    this.emitOptions(
-      program.options.map(({ step }) => step),
-      targets,
-      context,
-    );
+    emit(isSampled ? choiceOpcode : instruction.refresh, table, refreshed, context.onFail);
+    emitOptions(program.options, targets, context);
   }
 
-  private emitOptions(steps: readonly Program[], targets: number[], context: AssemblyContext): void {
+  function emitOptions(
+    options: readonly { readonly step: Program }[],
+    targets: number[],
+    context: AssemblyContext,
+  ): void {
     const jumps: number[] = [];
-    for (const step of steps) {
-      targets.push(this.nextAddress);
-      this.emitProgram(step, context);
-      jumps.push(this.emit(instruction.jump, 0, 0, context.onFail));
+    for (const { step } of options) {
+      targets.push(nextAddress());
+      emitProgram(step, context);
+      jumps.push(emitJump(context));
     }
-    for (const jump of jumps) this.a[jump] = this.nextAddress;
+    for (const jump of jumps) operandsA[jump] = nextAddress();
   }
 
-  private emitRoute(program: Extract<Program, { op: "route" }>, context: AssemblyContext): void {
+  function emitRoute(program: Extract<Program, { op: "route" }>, context: AssemblyContext): void {
     const targets: number[] = [];
-    const edges = program.options.map(({ step }) => firstEdge(this.model, step));
+    const edges = program.options.map(({ step }) => firstEdge(model, step));
     const shares = program.options.map(({ fraction }) => fraction);
     const readers = program.options.map(({ target }) => target ?? -1);
     const spare = program.options.findIndex(({ isSpare }) => isSpare === true);
     const { policy, isByKey = false } = program;
     const route = { policy, shares, targets, edges, readers, spare, isByKey, node: context.currentRoutine.node };
-    this.emit(instruction.route, this.routes.push(route) - 1, 0, context.onFail);
-    this.emitOptions(
-      program.options.map(({ step }) => step),
-      targets,
-      context,
-    );
+    emit(instruction.route, routes.push(route) - 1, 0, context.onFail);
+    emitOptions(program.options, targets, context);
   }
 
-  private emitRepeat(meanCalls: number, step: Program, context: AssemblyContext): void {
+  function emitRepeat(meanCalls: number, step: Program, context: AssemblyContext): void {
     if (context.isInLoop) {
-      const block = this.emit(instruction.block, 0, 0, context.onFail);
-      this.deferToChildFrame({ op: "repeat", meanCalls, step }, context, (first) => {
-        this.a[block] = first;
+      const block = emit(instruction.block, 0, 0, context.onFail);
+      deferToChildFrame({ op: "repeat", meanCalls, step }, context, (first) => {
+        operandsA[block] = first;
       });
       return;
     }
-    const begin = this.emit(instruction.repeat, this.means.push(meanCalls) - 1, 0, context.onFail);
-    this.emitProgram(step, { ...context, isInLoop: true });
-    this.emit(instruction.endRepeat, begin + 1, 0, context.onFail);
-    this.b[begin] = this.nextAddress;
+    const begin = emit(instruction.repeat, meanTable.push(meanCalls) - 1, 0, context.onFail);
+    emitProgram(step, { ...context, isInLoop: true });
+    emit(instruction.endRepeat, begin + 1, 0, context.onFail);
+    operandsB[begin] = nextAddress();
   }
 
-  private emitLookup(program: Extract<Program, { op: "lookup" }>, context: AssemblyContext): void {
-    const call = this.model.calls[program.callOnHit];
-    const cache = program.cache ?? this.behavior.edges[call?.edge ?? -1]?.target ?? -1;
+  function emitLookup(program: Extract<Program, { op: "lookup" }>, context: AssemblyContext): void {
+    const call = model.calls[program.callOnHit];
+    const cache = program.cache ?? behavior.edges[call?.edge ?? -1]?.target ?? -1;
     const { count: keys, hitRatio } = program.keys ?? { count: 1, hitRatio: program.hitRatio };
-    const table = this.beginLookup(context);
+    const table = beginLookup(context);
     const counted = context.currentRoutine.edge === null ? 0 : 1;
-    const hit = this.nextAddress;
-    this.emit(instruction.call, program.callOnHit, counted, context.onFail);
-    const hitBody = this.nextAddress;
-    this.emitProgram(program.hit, context);
-    const end = this.emit(instruction.jump, 0, 0, context.onFail);
-    const miss = this.nextAddress;
-    this.emit(instruction.call, program.callOnMiss, counted, context.onFail);
-    const missWithoutLookup = this.emitFetch(cache, keys, program.miss, hitBody, context);
-    this.a[end] = this.nextAddress;
-    this.lookups[table] = { cache, edge: call?.edge ?? -1, keys, hitRatio, hit, miss, missWithoutLookup };
+    const hit = nextAddress();
+    emit(instruction.call, program.callOnHit, counted, context.onFail);
+    const hitBody = nextAddress();
+    emitProgram(program.hit, context);
+    const end = emitJump(context);
+    const miss = nextAddress();
+    emit(instruction.call, program.callOnMiss, counted, context.onFail);
+    const missWithoutLookup = emitFetch(cache, keys, program.miss, hitBody, context);
+    operandsA[end] = nextAddress();
+    lookups[table] = { cache, edge: call?.edge ?? -1, keys, hitRatio, hit, miss, missWithoutLookup };
   }
 
-  private emitReadThrough(
+  function emitReadThrough(
     cache: number,
     lookupKeys: MultiKeyLookup,
     hitStep: Program,
     missStep: Program,
     context: AssemblyContext,
   ): void {
-    const table = this.beginLookup(context);
-    const hit = this.nextAddress;
-    this.emitProgram(hitStep, context);
-    const end = this.emit(instruction.jump, 0, 0, context.onFail);
-    const miss = this.nextAddress;
-    this.emitFetch(cache, lookupKeys.count, missStep, hit, context);
-    this.a[end] = this.nextAddress;
-    this.lookups[table] = {
+    const table = beginLookup(context);
+    const hit = nextAddress();
+    emitProgram(hitStep, context);
+    const end = emitJump(context);
+    const miss = nextAddress();
+    emitFetch(cache, lookupKeys.count, missStep, hit, context);
+    operandsA[end] = nextAddress();
+    lookups[table] = {
       cache,
       edge: -1,
       keys: lookupKeys.count,
@@ -345,44 +329,44 @@ class Assembler {
     };
   }
 
-  private beginLookup(context: AssemblyContext): number {
+  function beginLookup(context: AssemblyContext): number {
     const table =
-      this.lookups.push({ cache: -1, edge: -1, keys: 1, hitRatio: 0, hit: 0, miss: 0, missWithoutLookup: 0 }) - 1;
-    this.emit(instruction.cacheLookup, table, 0, context.onFail);
+      lookups.push({ cache: -1, edge: -1, keys: 1, hitRatio: 0, hit: 0, miss: 0, missWithoutLookup: 0 }) - 1;
+    emit(instruction.cacheLookup, table, 0, context.onFail);
     return table;
   }
 
   /** Emits the miss path and the cache fill. Returns the address of the first instruction. */
-  private emitFetch(cache: number, keys: number, step: Program, hitBody: number, context: AssemblyContext): number {
-    const cacheConfig = this.behavior.nodes[cache]?.cache ?? null;
-    const first = this.nextAddress;
+  function emitFetch(cache: number, keys: number, step: Program, hitBody: number, context: AssemblyContext): number {
+    const cacheConfig = behavior.nodes[cache]?.cache ?? null;
+    const first = nextAddress();
     if (cacheConfig === null || keys > 1) {
-      this.emitProgram(step, context);
+      emitProgram(step, context);
       return first;
     }
     // Loops draw new cache keys. Treat loops in a fetch as nested, so that they don't overwrite the key being fetched.
     const loopContext = { ...context, isInLoop: true };
     if (!cacheConfig.coalesces) {
-      this.emitProgram(step, loopContext);
-      this.emit(instruction.fill, cache, 0, context.onFail);
+      emitProgram(step, loopContext);
+      emit(instruction.fill, cache, 0, context.onFail);
       return first;
     }
-    this.emit(instruction.awaitFetch, cache, hitBody, context.onFail);
-    const skip = this.emit(instruction.jump, 0, 0, context.onFail);
-    const fetchFailed = this.emit(instruction.fetchFailed, cache, 0, context.onFail);
-    this.a[skip] = this.nextAddress;
-    this.emitProgram(step, { ...loopContext, onFail: fetchFailed });
-    this.emit(instruction.fill, cache, 0, fetchFailed);
+    emit(instruction.awaitFetch, cache, hitBody, context.onFail);
+    const skip = emitJump(context);
+    const fetchFailed = emit(instruction.fetchFailed, cache, 0, context.onFail);
+    operandsA[skip] = nextAddress();
+    emitProgram(step, { ...loopContext, onFail: fetchFailed });
+    emit(instruction.fill, cache, 0, fetchFailed);
     return first;
   }
 
-  private emitFallback(program: Extract<Program, { op: "fallback" }>, context: AssemblyContext): void {
-    const skip = this.emit(instruction.jump, 0, 0, context.onFail);
-    const caught = this.emit(instruction.caught, 0, 0, context.onFail);
-    this.emitProgram(program.otherwise, context);
-    const end = this.emit(instruction.jump, 0, 0, context.onFail);
-    this.a[skip] = this.nextAddress;
-    this.emitProgram(program.attempt, { ...context, onFail: caught });
-    this.a[end] = this.nextAddress;
+  function emitFallback(program: Extract<Program, { op: "fallback" }>, context: AssemblyContext): void {
+    const skip = emitJump(context);
+    const caught = emit(instruction.caught, 0, 0, context.onFail);
+    emitProgram(program.otherwise, context);
+    const end = emitJump(context);
+    operandsA[skip] = nextAddress();
+    emitProgram(program.attempt, { ...context, onFail: caught });
+    operandsA[end] = nextAddress();
   }
 }
