@@ -113,7 +113,7 @@ describe("kindDirectory", () => {
     expect(kindDirectory.isContainer("region")).toBe(true);
     expect(kindDirectory.isContainer("no-such-kind")).toBe(false);
     expect(kindDirectory.checkSettings("service", { instances: 0 })[0]?.path).toEqual(["instances"]);
-    expect(kindDirectory.allKinds()[0]).toBe("api-gateway");
+    expect([...catalog.keys()][0]).toBe("api-gateway");
   });
 
   test("loads the README of a component type, or null if the type is unknown", async () => {

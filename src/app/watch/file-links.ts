@@ -1,3 +1,4 @@
+import { indexById } from "#src/core/util/collections.ts";
 import { jsonItem } from "#src/editor/storage/json-item.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
 
@@ -24,7 +25,7 @@ export function findActiveLink(designId: string): FileLink | undefined {
 
 /** @param isDesignStored if false, the link isn't stored either, or the older design would look like an edit after a reload */
 export function updateLink(id: string, fields: Partial<FileLink>, isDesignStored = true): void {
-  const links = new Map(readLinks().map((link) => [link.id, link]));
+  const links = indexById(readLinks());
   const updated = [...links.set(id, { ...links.get(id), ...fields } as FileLink).values()];
   unstoredLinks = isDesignStored && item.write(updated) ? null : updated;
 }

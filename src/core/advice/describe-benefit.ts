@@ -16,7 +16,7 @@ import type { SloResult } from "#src/core/results/verdict-report.ts";
 import type { ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { listMetricChanges, type MetricChange } from "#src/core/risks/metric-changes.ts";
-import { findById, keyBy, maxBy } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { formatMaxRate, roundDown } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -32,7 +32,7 @@ export function describeBenefit(design: Design, risks: readonly Risk[], change: 
     capacityChange(design, risks, change) ??
     downtimeChange(design, change) ??
     riskChange(design, risks, change);
-  return [verdictChange(design, change), metric].filter((sentence) => sentence !== null).join(". ");
+  return joinNonEmpty([verdictChange(design, change), metric], ". ");
 }
 
 function verdictChange(design: Design, { before, after }: ReportChange): string | null {

@@ -6,6 +6,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sortByCostEffectiveness } from "#src/core/metrics/text/availability-text.ts";
 import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
@@ -122,7 +123,7 @@ function scaleOutProposal(
 
 function settingsForCount(design: Design, id: string, count: number): Settings {
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   return node && kind ? instanceCountSettings(node, kind, count) : { instances: count };
 }
 

@@ -6,7 +6,8 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { addTo, getOrCreate, mapValues } from "#src/core/util/collections.ts";
+import { getOrCreate, mapValues, totalsBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 
 /** Facts for a card that depend on the rest of the design. */
 export interface DesignFacts {
@@ -29,20 +30,17 @@ const defaultFacts: DesignFacts = {
   drawnReaders: 0,
   zoneCount: null,
 };
-const factsByDesign = new WeakMap<Design, ReadonlyMap<string, DesignFacts>>();
 const internedFacts = new Map<string, DesignFacts>();
 
 /** Equal facts are the same object, so an edit doesn't recompute the cards that it doesn't affect. */
 export function designFactsOf(design: Design, catalog: Catalog, id: string): DesignFacts {
-  const facts = getOrCreate(factsByDesign, design, () => collectDesignFacts(design, catalog));
-  return facts.get(id) ?? defaultFacts;
+  return collectDesignFacts(design, catalog).get(id) ?? defaultFacts;
 }
 
-function collectDesignFacts(design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> {
+const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> => {
   const { nodes, edges, journeys } = design;
   const roleOf = (id: string) => kindOfNode({ nodes }, catalog, id)?.role;
-  const journeyCounts = new Map<string, number>();
-  for (const { source } of journeys.values()) addTo(journeyCounts, source, 1);
+  const journeyCounts = totalsBy([...journeys.values()], ({ source }) => source);
   const hasOnlyBrokerCallers = new Map<string, boolean>();
   const replicationRoles = new Map<string, "primary" | "replica">();
   const zonesOfPrimary = new Map<string, unknown>();
@@ -69,7 +67,7 @@ function collectDesignFacts(design: Design, catalog: Catalog): ReadonlyMap<strin
     return getOrCreate(internedFacts, key, () => facts);
   };
   return mapValues(nodes, factsOf);
-}
+});
 
 /** Facts for a card that only the full report has. */
 export interface ReportFacts {
@@ -77,14 +75,11 @@ export interface ReportFacts {
   readonly shards?: readonly ShardReport[];
 }
 
-const factsByReport = new WeakMap<HeadlineReport, ReadonlyMap<string, ReportFacts>>();
-
 export function reportFactsOf(report: HeadlineReport, id: string): ReportFacts | undefined {
-  const facts = getOrCreate(factsByReport, report, () => collectReportFacts(report));
-  return facts.get(id);
+  return collectReportFacts(report).get(id);
 }
 
-function collectReportFacts({ nodes, data }: HeadlineReport): ReadonlyMap<string, ReportFacts> {
+const collectReportFacts = memoize(({ nodes, data }: HeadlineReport): ReadonlyMap<string, ReportFacts> => {
   const facts = new Map<string, ReportFacts>();
   for (const { id, cache } of nodes) if (cache !== undefined) facts.set(id, { hitRatio: cache.hitRatio });
   for (const { perShard } of data.sharding) {
@@ -92,4 +87,4 @@ function collectReportFacts({ nodes, data }: HeadlineReport): ReadonlyMap<string
       facts.set(id, { ...facts.get(id), shards: perShard.filter(({ node }) => node === id) });
   }
   return facts;
-}
+});

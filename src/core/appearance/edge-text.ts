@@ -6,7 +6,8 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { isUnusedEdge, routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { edgeLabelOf, withHitRatio } from "./edge-appearance.ts";
 
 export interface EdgeText {
@@ -30,11 +31,7 @@ export interface EdgeTextOptions {
  * Caches a copy of each edge without its inferred settings. Settings are parsed once per object, so a new copy for
  * every report would repeat the parsing.
  */
-const userEdges = new WeakMap<DesignEdge, DesignEdge>();
-
-function withoutGuesses(edge: DesignEdge): DesignEdge {
-  return getOrCreate(userEdges, edge, () => ({ ...edge, settings: userSettings(edge) }));
-}
+const withoutGuesses = memoize((edge: DesignEdge): DesignEdge => ({ ...edge, settings: userSettings(edge) }));
 
 /** A write journey still checks the cache before a read, or before a write whose miss condition the user set. */
 function dependsOnCacheForWrites(

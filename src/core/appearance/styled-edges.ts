@@ -9,15 +9,14 @@ import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routi
 import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
 import { edgeStepNumbers } from "./numbered-steps.ts";
 
-const stylesByDesign = new WeakMap<Design, ReadonlyMap<string, StrokeStyle>>();
-
 /** The style doesn't depend on a report, so that routes don't change when an analysis arrives. */
 export function drawnStyleOf(design: Design, catalog: Catalog, edgeId: string): StrokeStyle {
-  return getOrCreate(stylesByDesign, design, () => computeStyles(design, catalog)).get(edgeId) ?? "dotted";
+  return computeStyles(design, catalog).get(edgeId) ?? "dotted";
 }
 
 /**
@@ -51,7 +50,7 @@ function sendsOnlyBatches(design: Design, catalog: Catalog, edgeId: string): boo
   return ids?.has(edgeId) === true;
 }
 
-function computeStyles(design: Design, catalog: Catalog): ReadonlyMap<string, StrokeStyle> {
+const computeStyles = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, StrokeStyle> => {
   const { nodes, edges } = design;
   const noSettings = {};
   const endOf = (id: string) => {
@@ -76,4 +75,4 @@ function computeStyles(design: Design, catalog: Catalog): ReadonlyMap<string, St
     }
   }
   return styles;
-}
+});

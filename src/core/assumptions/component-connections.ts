@@ -1,6 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { createSketch, type SketchNode } from "#src/core/inference/sketch.ts";
-import { appendTo, indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
 
 type Index = ReadonlyMap<string, readonly DesignEdge[]>;
 
@@ -11,11 +11,10 @@ const indexes = { source: new WeakMap<Design["edges"], Index>(), target: new Wea
 export function callsAt({ edges }: Design, end: "source" | "target", id: string): readonly DesignEdge[] {
   const cached = indexes[end].get(edges);
   if (cached !== undefined) return cached.get(id) ?? [];
-  const index = new Map<string, DesignEdge[]>();
-  for (const edge of edges.values()) {
-    if (edge.drawnOnly === true) continue;
-    appendTo(index, edge[end], edge);
-  }
+  const index = groupBy(
+    [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
+    (edge) => edge[end],
+  );
   indexes[end].set(edges, index);
   return index.get(id) ?? [];
 }

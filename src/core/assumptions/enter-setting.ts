@@ -7,6 +7,7 @@ import { omit, put } from "#src/core/design/commands/command-result.ts";
 import { type SetSettingArgs, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { autoSizeRule, confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import type { RequestWork } from "#src/core/results/resource-report.ts";
 import { filterKeys } from "#src/core/util/collections.ts";
@@ -82,7 +83,7 @@ function withSettings(node: DesignNode, values: Settings): DesignNode {
 /** Sets or resets a component's setting, so that entering the displayed value changes no result. */
 export const enterSetting: Command<EnteredSetting> = (design, { id, key, value, work }) => {
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   const withNode = (changed: DesignNode): Design => ({ ...design, nodes: put(design.nodes, changed) });
   const set = (changed = design, stored = value) => setSetting(changed, { id, key, value: stored, kinds });
   if (!node || !kind || kind.check(node.settings).length > 0) return set();

@@ -272,7 +272,7 @@ const differs = (previous: number, current: number): boolean =>
 
 /** Describes how a metric of the finding's journey or node changed. Returns an empty string if none did. */
 function describeMetricChange({ at, nodes: [id = ""] }: Risk, before: EvaluatedState, after: EvaluatedState): string {
-  const [journeyBefore, journeyAfter] = [before, after].map(({ report }) => itemById(report.journeys, at[0] ?? ""));
+  const [journeyBefore, journeyAfter] = [before, after].map(({ report }) => itemById(report.journeys, at[0]));
   if (journeyBefore !== undefined && journeyAfter !== undefined) {
     const name = journeyName(after.design, journeyAfter.id);
     const [oldValue, newValue] = [journeyBefore.latencyMs.p99, journeyAfter.latencyMs.p99];

@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import {
@@ -149,7 +150,7 @@ function countForLoad(target: SizingTarget, { model }: PreparedModel, busy: read
     limitLoad,
     ...pools.map((pool) => (busy[pool] ?? 0) / (model.stations[pool]?.servers ?? 1)),
   );
-  if (!(load > 0 && Number.isFinite(load))) return node.serving?.instances ?? 1;
+  if (!(load > 0 && Number.isFinite(load))) return instancesOf(node);
   const even = recommendInstances(load, { zones: fleet.zones });
   if (even >= maxInstances) return maxInstances;
   // If no count is enough, a consumer still benefits from one instance per partition.

@@ -6,7 +6,8 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { autoSizeRule, isGuessed } from "#src/core/design/guesses.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { autoSizeCounts } from "./auto-size-counts.ts";
 import { compileDesign } from "./compile-design.ts";
 import { withGuessedMachines } from "./guess-machines.ts";
@@ -49,20 +50,17 @@ export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   return kind.serving(settings)?.autoscaling === undefined && kind.reliability(settings).basis !== "service-level";
 }
 
-const sizedDesigns = new WeakMap<Design, Design>();
-
 /**
  * Returns a copy of the design with each auto-sized count and guessed machine in its settings. Never persist the result.
  *
  * Counts from an earlier call are preserved, so changing the copy's traffic or adding a failure doesn't resize it.
  */
-export function withAutoSizes(design: Design, catalog: Catalog): Design {
-  return getOrCreate(sizedDesigns, design, () =>
+export const withAutoSizes = memoize(
+  (design: Design, catalog: Catalog): Design =>
     sizeAtLoad(design, (loaded) =>
       withMorePartitions(sizeInstances(withGuessedMachines(sizeUnits(loaded, catalog), catalog), catalog), catalog),
     ),
-  );
-}
+);
 
 /**
  * Adds partitions to streams whose default partition count limits their consumers, because each partition has only one

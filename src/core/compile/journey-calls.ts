@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { ascending, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isBypassable } from "./link/failed-targets.ts";
 import { visitContext } from "./link/visit-context.ts";
@@ -31,17 +32,13 @@ interface Resolution {
   readonly lists: Map<string, readonly RouteCall[]>;
 }
 
-const resolutions = new WeakMap<Design, Resolution | null>();
-
 /** Resolves the connections by their own settings, ignoring routes. Returns null if a component is invalid. */
-export function resolveWithoutRoutes(design: Design, catalog: Catalog): Resolution | null {
-  return getOrCreate(resolutions, design, () => {
-    const nodes = resolveNodes(design, catalog);
-    if (!nodes.ok) return null;
-    const resolved = resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing);
-    return { resolved, visits: new Map(), lists: new Map() };
-  });
-}
+export const resolveWithoutRoutes = memoize((design: Design, catalog: Catalog): Resolution | null => {
+  const nodes = resolveNodes(design, catalog);
+  if (!nodes.ok) return null;
+  const resolved = resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing);
+  return { resolved, visits: new Map(), lists: new Map() };
+});
 
 /**
  * Returns the calls that a component makes for a journey. If the route doesn't list the component, it's the shortest

@@ -1,5 +1,6 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { getOrCreate, indexById, sumBy } from "#src/core/util/collections.ts";
+import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { type RequiredRates, requiredRates } from "./requirement-estimates.ts";
 
 /**
@@ -57,9 +58,7 @@ export function closedPopulationOf({ users, thinkTimeMs }: Journey): {
 
 /** Total users across all journeys at 1× load. */
 export function totalUserCount(design: Design): number {
-  let total = 0;
-  for (const { users } of design.journeys.values()) total += users ?? 0;
-  return total;
+  return sumBy([...design.journeys.values()], ({ users = 0 }) => users);
 }
 
 /**
@@ -80,14 +79,10 @@ export function scaleJourney(design: Design, journey: Journey, factor: number): 
     : { ...journey, users: journey.users * factor };
 }
 
-const hasTrafficCache = new WeakMap<Design, boolean>();
-
 /** Whether any journey has traffic. Without traffic, there are no metrics to report. */
-export function hasTraffic(design: Design): boolean {
-  return getOrCreate(hasTrafficCache, design, () =>
-    [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey)),
-  );
-}
+export const hasTraffic = memoize((design: Design): boolean =>
+  [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey)),
+);
 
 /** Whether a journey has a positive rate or a fixed number of users. */
 export function journeyHasTraffic(design: Design, journey: Journey): boolean {

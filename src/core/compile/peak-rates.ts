@@ -27,9 +27,7 @@ export function journeyPeakRate(design: Design, journey: Journey): number {
 }
 
 export function totalPeakRate(design: Design): number {
-  let total = 0;
-  for (const journey of design.journeys.values()) total += journeyPeakRate(design, journey);
-  return total;
+  return sumBy([...design.journeys.values()], (journey) => journeyPeakRate(design, journey));
 }
 
 /** Returns peak traffic divided by mean traffic. Costs, storage growth, and daily totals all use it. */

@@ -6,6 +6,7 @@ import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
 import type { JourneyFlowReport, RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
 import { findById, getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
 import { journeyCallsOf } from "./journey-calls.ts";
@@ -18,16 +19,30 @@ import { unboundedLoopError } from "./unbounded-loops.ts";
 type Routing = Result<RoutingReport, readonly Problem[]>;
 
 const sequences = new WeakMap<JourneyFlowReport, JourneySequence>();
-const routings = new WeakMap<Design, Routing>();
-const asyncBatches = new WeakMap<Design, ReadonlySet<string> | null>();
 
 /**
  * Returns where each journey's requests go while nothing is overloaded. It doesn't solve the queueing model, so it's fast
  * enough for the main thread, and its result doesn't depend on rates or instance counts.
  */
-export function traceRouting(design: Design, catalog: Catalog): Routing {
-  return getOrCreate(routings, design, () => computeRouting(design, catalog));
-}
+export const traceRouting = memoize((design: Design, catalog: Catalog): Routing => {
+  const compiled = compileDesign(design, catalog);
+  if (!compiled.ok) return compiled;
+  const { model, resolved } = compiled.value;
+  const loops = findCallLoops(model);
+  if (!loops.ok) return fail([unboundedLoopError(resolved, loops.problem.nodeIds)]);
+  const conditions = staticOutcomes(model, buildRoutineGraph(model));
+  return succeed({
+    journeys: model.journeyIds.map((id, index) => ({
+      id,
+      flow: flowReport(compiled.value, index, traceJourney(model, { conditions }, index)),
+    })),
+    edges: resolved.edges.map((edge) => ({
+      id: edge.edge.id,
+      mode: effectiveMode(compiled.value, edge),
+      ...conditionReport(compiled.value, edge),
+    })),
+  });
+});
 
 /** Returns a journey's calls without latencies. Null if the design doesn't compile or has no such journey. */
 export function traceSequence(design: Design, catalog: Catalog, journeyId: string): JourneySequence | null {
@@ -49,31 +64,9 @@ export function withCallIndices(design: Design, catalog: Catalog, sequence: Jour
 }
 
 /** Returns the IDs of the batched connections that reports call async. Null if the design doesn't compile. */
-export function findAsyncBatches(design: Design, catalog: Catalog): ReadonlySet<string> | null {
-  return getOrCreate(asyncBatches, design, () => {
-    const compiled = compileDesign(design, catalog);
-    if (!compiled.ok) return null;
-    const { edges } = compiled.value.resolved;
-    return new Set(edges.flatMap((edge) => (effectiveMode(compiled.value, edge) === edge.mode ? [] : edge.edge.id)));
-  });
-}
-
-function computeRouting(design: Design, catalog: Catalog): Routing {
+export const findAsyncBatches = memoize((design: Design, catalog: Catalog): ReadonlySet<string> | null => {
   const compiled = compileDesign(design, catalog);
-  if (!compiled.ok) return compiled;
-  const { model, resolved } = compiled.value;
-  const loops = findCallLoops(model);
-  if (!loops.ok) return fail([unboundedLoopError(resolved, loops.problem.nodeIds)]);
-  const conditions = staticOutcomes(model, buildRoutineGraph(model));
-  return succeed({
-    journeys: model.journeyIds.map((id, index) => ({
-      id,
-      flow: flowReport(compiled.value, index, traceJourney(model, { conditions }, index)),
-    })),
-    edges: resolved.edges.map((edge) => ({
-      id: edge.edge.id,
-      mode: effectiveMode(compiled.value, edge),
-      ...conditionReport(compiled.value, edge),
-    })),
-  });
-}
+  if (!compiled.ok) return null;
+  const { edges } = compiled.value.resolved;
+  return new Set(edges.flatMap((edge) => (effectiveMode(compiled.value, edge) === edge.mode ? [] : edge.edge.id)));
+});

@@ -5,14 +5,14 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, isCallLoop, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import { appendTo, getOrCreate, lookUpAll } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { nameOf } from "./resolve/display-names.ts";
 import { listedCallPath } from "./resolve/edge-errors.ts";
 import { Loops } from "./resolve/loops.ts";
-import type { ResolvedDesign, ResolvedEdge } from "./resolve/resolved-design.ts";
+import type { ResolvedDesign } from "./resolve/resolved-design.ts";
 
 /**
  * Compiles a design so that each infinite call loop runs only one round, as if the edges that close it had `endsLoop`
@@ -23,11 +23,10 @@ export function linkOneRound(resolved: ResolvedDesign, link: (loops: Loops) => C
   const compiled = link(loops);
   const closing = loops.hasCycle ? new Set(closingHops(compiled.model).map(({ edge }) => edge)) : new Set<number>();
   if (closing.size === 0) return compiled;
-  const byLoop = new Map<number, ResolvedEdge[]>();
-  for (const edge of resolved.edges.filter(({ index }) => closing.has(index))) {
-    const loop = loops.loopAt(edge.source);
-    appendTo(byLoop, loop, edge);
-  }
+  const byLoop = groupBy(
+    resolved.edges.filter(({ index }) => closing.has(index)),
+    ({ source }) => loops.loopAt(source),
+  );
   return { ...link(new Loops(resolved, closing)), unboundedLoops: [...byLoop.values()] };
 }
 

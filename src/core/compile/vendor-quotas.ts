@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { UnitControl, VendorQuota } from "#src/core/component-api/managed-service.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
@@ -113,7 +114,7 @@ function shardQuotas(resolved: ResolvedDesign, node: ResolvedNode, secondsPerCal
   if (!shares) return [];
   // Several streams can have any split of the traffic, so assume that it follows their shards.
   const shards = edges.length === 1 ? 1 / (shares[0] ?? 1) : shares.length;
-  const limit = (control.value * shards) / (node.serving?.instances ?? 1);
+  const limit = (control.value * shards) / instancesOf(node);
   return [{ title: "Shard concurrency", unit: "executions", limit, unitsOf: secondsPerCall, control }];
 }
 
@@ -153,7 +154,7 @@ function quotasOf({ node, kind, rawSettings }: ResolvedNode, declared: Design): 
   );
 }
 
-const limitOf = ({ node, quota }: Member): number => quota.limit * (node.serving?.instances ?? 1);
+const limitOf = ({ node, quota }: Member): number => quota.limit * instancesOf(node);
 
 const sharing = (pool: readonly Member[]): readonly Member[] => pool.filter(({ quota }) => quota.scope === "shared");
 

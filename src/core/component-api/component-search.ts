@@ -1,4 +1,5 @@
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { type MatchRank, matchesAllTerms, normalizeForSearch, rankMatch } from "#src/core/util/search-match.ts";
 import { singularsOf } from "#src/core/util/words.ts";
 import { findPresets } from "./find-presets.ts";
@@ -70,14 +71,10 @@ function presetEntry(kind: ComponentKind, title: string, named: ComponentEntry["
   return { choice: { kind: kind.id, preset: title }, title, hint: kind.title, summary: kind.summary, named };
 }
 
-const searchTexts = new WeakMap<ComponentKind, string>();
-
 /** Returns one normalized string per type, so that a search can skip most types without comparing each name. */
-function searchTextOf(kind: ComponentKind): string {
-  return getOrCreate(searchTexts, kind, () =>
-    normalizeForSearch([kind.title, kind.id, ...kind.keywords, ...kind.presets.map(({ title }) => title)].join(" ")),
-  );
-}
+const searchTextOf = memoize((kind: ComponentKind): string =>
+  normalizeForSearch([kind.title, kind.id, ...kind.keywords, ...kind.presets.map(({ title }) => title)].join(" ")),
+);
 
 /**
  * Returns a type's matching presets, best first. `defaultPreset` wins ties, and is the only result if no title matches.

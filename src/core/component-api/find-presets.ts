@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { ComponentKind, Preset } from "./kind.ts";
 
@@ -8,23 +8,19 @@ export interface PresetMatch {
   readonly by: "id" | "title" | "former-title";
 }
 
-const indexes = new WeakMap<ComponentKind, ReadonlyMap<string, PresetMatch>>();
-
 /** Returns the presets with this ID, title, or former title. An ID is unique, but several types can share a title. */
 export function findPresets(kinds: Iterable<ComponentKind>, text: string): readonly PresetMatch[] {
   const [id, title] = [text.trim().toLowerCase(), normalizeForSearch(text)];
   return [...kinds].flatMap((kind) => indexOf(kind).get(id) ?? indexOf(kind).get(title) ?? []);
 }
 
-function indexOf(kind: ComponentKind): ReadonlyMap<string, PresetMatch> {
-  return getOrCreate(indexes, kind, () => {
-    const index = new Map<string, PresetMatch>();
-    for (const preset of kind.presets) {
-      for (const title of preset.formerTitles ?? [])
-        index.set(normalizeForSearch(title), { kind, preset, by: "former-title" });
-      index.set(normalizeForSearch(preset.title), { kind, preset, by: "title" });
-      index.set(preset.id, { kind, preset, by: "id" });
-    }
-    return index;
-  });
-}
+const indexOf = memoize((kind: ComponentKind): ReadonlyMap<string, PresetMatch> => {
+  const index = new Map<string, PresetMatch>();
+  for (const preset of kind.presets) {
+    for (const title of preset.formerTitles ?? [])
+      index.set(normalizeForSearch(title), { kind, preset, by: "former-title" });
+    index.set(normalizeForSearch(preset.title), { kind, preset, by: "title" });
+    index.set(preset.id, { kind, preset, by: "id" });
+  }
+  return index;
+});

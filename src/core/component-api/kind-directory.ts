@@ -17,7 +17,6 @@ export function createKindDirectory(catalog: ReadonlyMap<string, ComponentKind>)
     checkSettings: (kind, settings) => catalog.get(kind)?.check(settings) ?? [],
     numberOf: (kind, settings, name) => numberOf(catalog.get(kind), settings, name),
     numericSettings: (kind) => numericFields(catalog.get(kind)).map((field) => field.name),
-    allKinds: () => [...catalog.keys()],
   };
 }
 

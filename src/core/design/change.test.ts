@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
+import { design, testKinds as kinds, testKindIds } from "#tests/support/design/sample-designs.ts";
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "./change.ts";
 import { addAnnotation } from "./commands/annotation-commands.ts";
 import { renameDesign, setRequirements } from "./commands/design-commands.ts";
@@ -37,7 +37,7 @@ type CommandRunner = (current: Design, firstId: string, secondId: string, edge: 
 
 const commandRunners: Readonly<Record<string, CommandRunner>> = {
   addNode: (current, firstId, _secondId, _edge, { value }) => {
-    const kind = kinds.allKinds()[value % 6] ?? "cache";
+    const kind = testKindIds[value % 6] ?? "cache";
     const parent = kinds.isContainer(current.nodes.get(firstId)?.kind ?? "") ? { parent: firstId } : {};
     return addNode(current, {
       node: { id: nextId(current, kind), kind, position: { x: value, y: 0 }, ...parent },
@@ -81,7 +81,7 @@ const commandRunners: Readonly<Record<string, CommandRunner>> = {
   reconnect: (current, firstId, _secondId, edge) => reconnectEdge(current, { id: edge, target: firstId, kinds }),
   reorder: (current, _firstId, _secondId, edge, { value }) => reorderEdge(current, { id: edge, index: value % 3 }),
   changeKind: (current, firstId, _secondId, _edge, { value }) =>
-    changeKind(current, { id: firstId, kind: kinds.allKinds()[value % 6] ?? "cache", kinds }),
+    changeKind(current, { id: firstId, kind: testKindIds[value % 6] ?? "cache", kinds }),
   setStyle: (current, firstId, _secondId, edge, { value }) => {
     const entries = Object.entries(styleValues).map(([key, values]) => [
       key,

@@ -25,8 +25,6 @@ export interface KindDirectory {
    */
   numberOf(kind: string, settings: unknown, name: string): number | null | undefined;
   numericSettings(kind: string): readonly string[];
-  /** Returns all kinds in palette order. */
-  allKinds(): readonly string[];
 }
 
 export type IsContainer = KindDirectory["isContainer"];

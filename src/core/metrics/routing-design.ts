@@ -1,36 +1,33 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 
-const equivalents = new WeakMap<Design, Design>();
 const latest = new WeakMap<Design["edges"], { readonly key: string; readonly design: Design }>();
 
 /**
  * Returns an earlier version of the design in which the journeys make the same calls, or else the design itself.
  * Caches that use it as their key survive edits of rates, sizes, and positions.
  */
-export function routingDesignOf(design: Design): Design {
-  return getOrCreate(equivalents, design, () => {
-    const nodes = [...design.nodes.values()].map(({ id, kind, name, parent, settings = {} }) => {
-      const isCache = catalog.get(kind)?.role === "cache";
-      return [
-        id,
-        kind,
-        name,
-        parent,
-        Object.entries(settings).filter(([, value]) => isCache || typeof value !== "number"),
-      ];
-    });
-    const journeys = [...design.journeys.values()].map(({ id, source, operation, route }) => [
+export const routingDesignOf = memoize((design: Design): Design => {
+  const nodes = [...design.nodes.values()].map(({ id, kind, name, parent, settings = {} }) => {
+    const isCache = catalog.get(kind)?.role === "cache";
+    return [
       id,
-      source,
-      operation,
-      route,
-    ]);
-    const key = JSON.stringify([nodes, journeys]);
-    const previous = latest.get(design.edges);
-    if (previous?.key === key) return previous.design;
-    latest.set(design.edges, { key, design });
-    return design;
+      kind,
+      name,
+      parent,
+      Object.entries(settings).filter(([, value]) => isCache || typeof value !== "number"),
+    ];
   });
-}
+  const journeys = [...design.journeys.values()].map(({ id, source, operation, route }) => [
+    id,
+    source,
+    operation,
+    route,
+  ]);
+  const key = JSON.stringify([nodes, journeys]);
+  const previous = latest.get(design.edges);
+  if (previous?.key === key) return previous.design;
+  latest.set(design.edges, { key, design });
+  return design;
+});

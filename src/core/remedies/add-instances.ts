@@ -3,6 +3,7 @@ import { instanceCountSettings } from "#src/core/compile/instance-count-settings
 import { maxPartitionsOf, partitionSharesOf } from "#src/core/compile/link/consumer-partitions.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { splitsRanges } from "#src/core/component-api/partitioning.ts";
 import { describeInstances, redundancyActions, redundantSettings } from "#src/core/component-api/rules/fixes.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -36,7 +37,7 @@ export function instancesFor(
   node: ResolvedNode,
   { utilization, target, instances: given }: Need,
 ): { readonly count: number; readonly remaining: number } {
-  const [fleet, instances] = [context.fleetOf(node), node.serving?.instances ?? 1];
+  const [fleet, instances] = [context.fleetOf(node), instancesOf(node)];
   // Clients route by key, so a cache grows by a primary and its replicas at a time.
   const unit = node.kind.role === "cache" ? Number(node.settings["copies"] ?? 1) : 1;
   // Three nodes are the fewest that can elect a leader.

@@ -1,4 +1,5 @@
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { availableUnits, changeUnits, type UnitControl } from "#src/core/component-api/managed-service.ts";
 import { serverPoolSize } from "#src/core/component-api/pooling.ts";
@@ -135,9 +136,7 @@ export function enlargePool(context: RemedyContext, need: Need): Remedy | null {
   if (call?.connectionPool == null) return null;
   const { edge, source, target } = call;
   const pooling = edge.settings?.["connectionPool"] === undefined ? source.expectations.pooling : undefined;
-  const current = pooling
-    ? serverPoolSize(pooling, source.serving?.instances ?? 1, target.settings)
-    : call.connectionPool;
+  const current = pooling ? serverPoolSize(pooling, instancesOf(source), target.settings) : call.connectionPool;
   const size = roundUp(current * excessOf(need));
   const title = `Raise the pool from ${edgeName(context.design, edge.id)} to ${formatCount(size)} connections`;
   const tradeOff = "Check that the target accepts that many from each instance.";

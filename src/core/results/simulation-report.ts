@@ -17,6 +17,8 @@ export interface MeasuredPercentiles {
   readonly p999: Measured;
 }
 
+type MeanAndP99 = Pick<MeasuredPercentiles, "mean" | "p99">;
+
 /** Values by failure cause. Includes only causes that occurred. */
 export type ByCause = Readonly<Partial<Record<FailureCause, number>>>;
 
@@ -132,8 +134,8 @@ export interface SimulatedNode {
   readonly queueLength: number;
   /** Time-averaged number of requests that the node can serve concurrently. Null if it serves no requests. */
   readonly servers: number | null;
-  readonly waitMs: { readonly mean: Measured; readonly p99: Measured };
-  readonly residenceMs: { readonly mean: Measured; readonly p99: Measured };
+  readonly waitMs: MeanAndP99;
+  readonly residenceMs: MeanAndP99;
   /** Requests that were rejected, failed, or timed out at this node. */
   readonly rejectedPerSecond: number;
   readonly rejectedPerSecondByCause: ByCause;
@@ -150,13 +152,13 @@ export interface SimulatedNode {
   readonly copies: {
     readonly readsPerSecond: number;
     readonly staleReadShare: number | null;
-    readonly lagMs: { readonly mean: Measured; readonly p99: Measured };
+    readonly lagMs: MeanAndP99;
     /** Acknowledged writes lost in failovers, averaged across runs. */
     readonly lostWrites: number;
   } | null;
   /** Message metrics, set only for consumers and brokers. */
   readonly messages: {
-    readonly ageMs: { readonly mean: Measured; readonly p99: Measured };
+    readonly ageMs: MeanAndP99;
     readonly redeliveredPerSecond: number;
     readonly deadLetteredPerSecond: number;
     readonly expiredPerSecond: number;

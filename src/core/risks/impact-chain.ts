@@ -31,7 +31,7 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
   const failure = failureOf(risk);
   if (outage === null || failure === null) return isOverload(risk) ? overloadChain(design, report, risk) : [];
   const isWhole = failure.amount === undefined;
-  const isCache = itemById(report.nodes, failure.target ?? "")?.cache !== undefined;
+  const isCache = itemById(report.nodes, failure.target)?.cache !== undefined;
   const value = isWhole ? (isCache ? "0% hit rate" : formatRateOf(0)) : "";
   return [
     failureStep(design, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),

@@ -8,6 +8,7 @@ import {
   formatPercent,
   formatUtilization,
 } from "#src/core/util/format.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 
 export interface ImpactMetric {
   readonly name: string;
@@ -43,7 +44,7 @@ const rejectionRate: ImpactMetric = {
   read: (report, risk) =>
     componentsOf(report, risk).map(({ id, rejectedPerSecond, arrivalsPerSecond }) => [
       id,
-      arrivalsPerSecond === 0 ? 0 : rejectedPerSecond / arrivalsPerSecond,
+      ratioOrZero(rejectedPerSecond, arrivalsPerSecond),
     ]),
 };
 

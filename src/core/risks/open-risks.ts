@@ -1,7 +1,8 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
-import { getOrCreate, groupBy, maxOf } from "#src/core/util/collections.ts";
+import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   hangingDependencyKey,
@@ -13,24 +14,23 @@ import {
 } from "./classify-risk.ts";
 
 const noRisks: readonly Risk[] = [];
-const openRisksCache = new WeakMap<readonly Risk[], readonly Risk[]>();
-const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string | undefined, readonly Risk[]>>();
 
 /**
  * Returns a report's risks, most harmful first, without accepted risks and hints. Lists show them through
  * `listedRisks`. The same input returns the same array, so store selectors can call it.
  */
 export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
-  return getOrCreate(openRisksCache, findings, () =>
-    rankByHarm(findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding))),
-  );
+  return rankOpenRisks(findings);
 }
+
+const rankOpenRisks = memoize((findings: readonly Risk[]) =>
+  rankByHarm(findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding))),
+);
+const groupByCause = memoize((risks: readonly Risk[]) => groupBy(risks, ({ nodes }) => nodes[0]));
 
 /** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
 export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {
-  const risks = openRisks(findings);
-  const byNode = getOrCreate(byNodeCache, risks, () => groupBy(risks, ({ nodes }) => nodes[0]));
-  return byNode.get(nodeId) ?? noRisks;
+  return groupByCause(openRisks(findings)).get(nodeId) ?? noRisks;
 }
 
 /** Like `openRisksOf`, but a collapsed group also has the risks of the components that it hides. */

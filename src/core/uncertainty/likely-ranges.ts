@@ -77,9 +77,9 @@ function computeRanges(
     }),
   );
 
-  const [slowest, leastAvailable] = worst.map((id) => itemById(report.journeys, id ?? ""));
-  const { p99Ms = null, overloadChance = 0 } = itemById(journeys, slowest?.id ?? "") ?? {};
-  const { availability = null, answeredRatio = null } = itemById(journeys, leastAvailable?.id ?? "") ?? {};
+  const [slowest, leastAvailable] = worst.map((id) => itemById(report.journeys, id));
+  const { p99Ms = null, overloadChance = 0 } = itemById(journeys, slowest?.id) ?? {};
+  const { availability = null, answeredRatio = null } = itemById(journeys, leastAvailable?.id) ?? {};
   const isAmple = (maxThroughputPerSecond?.[0] ?? 0) > 10 * report.load * peakRateOf(report);
   // Failure rates take years to measure, so they rank low although their ranges are wide.
   const weighted: readonly (WeightedMeasure | null | undefined)[] = [
@@ -112,7 +112,7 @@ type JourneyIds = readonly (string | undefined)[];
 
 function activeJourneys({ journeys }: AnalysisReport, ids: JourneyIds): readonly JourneyReport[] {
   return unique(ids)
-    .flatMap((id) => itemById(journeys, id ?? "") ?? [])
+    .flatMap((id) => itemById(journeys, id) ?? [])
     .filter(({ offeredPerSecond }) => offeredPerSecond > 0);
 }
 

@@ -4,7 +4,7 @@ import { displayedSettings } from "#src/core/component-api/displayed-settings.ts
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { LikelyMetric, RankedInput } from "#src/core/results/likely-ranges.ts";
-import { addTo, descending, getOrCreate, groupBy, idsOf, maxBy } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, groupBy, idsOf, maxBy, totalsBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -57,8 +57,11 @@ export function inputsAffecting(
   minimumOf: (input: UncertainInput) => number,
 ): readonly UncertainInput[] {
   const swings = swingsOf(model, measure);
-  const totals = new Map<string, number>();
-  for (const [index, { group }] of model.inputs.entries()) addTo(totals, group, swings[index] ?? 0);
+  const totals = totalsBy(
+    model.inputs,
+    ({ group }) => group,
+    (_, index) => swings[index] ?? 0,
+  );
   return model.inputs.filter((input) => (totals.get(input.group) ?? 0) > minimumOf(input));
 }
 

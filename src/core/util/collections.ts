@@ -100,6 +100,17 @@ export function appendTo<Key, Item>(groups: Map<Key, Item[]>, key: NoInfer<Key>,
   else group.push(item);
 }
 
+/** Sums the amounts of the items that have the same key. Without `amountOf`, it counts them. */
+export function totalsBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+  amountOf: (item: Item, index: number) => number = () => 1,
+): Map<Key, number> {
+  const totals = new Map<Key, number>();
+  for (const [index, item] of items.entries()) addTo(totals, keyOf(item), amountOf(item, index));
+  return totals;
+}
+
 /** Returns the new total. A missing total starts at 0. */
 export function addTo<Key>(totals: Map<Key, number>, key: NoInfer<Key>, amount: number): number {
   const total = (totals.get(key) ?? 0) + amount;
@@ -135,7 +146,7 @@ export function keyBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => 
 
 export function findById<Item extends { readonly id: string }>(
   items: readonly Item[] | undefined,
-  id: string | null | undefined,
+  id: unknown,
 ): Item | undefined {
   return items?.find((item) => item.id === id);
 }

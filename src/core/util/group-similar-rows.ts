@@ -1,4 +1,4 @@
-import { appendTo } from "./collections.ts";
+import { groupBy } from "./collections.ts";
 import { roundToDigits } from "./numbers.ts";
 
 /** Rows that differ only in the component they describe. `row` is the first one in report order. */
@@ -18,17 +18,15 @@ export function groupSimilarRows<Row extends object>(
   rows: readonly Row[],
   ignoredFields: readonly (keyof Row & string)[],
 ): readonly SimilarRowGroup<Row>[] {
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = JSON.stringify(row, (name, value: unknown) =>
+  const groups = groupBy(rows, (row) =>
+    JSON.stringify(row, (name, value: unknown) =>
       (ignoredFields as readonly string[]).includes(name)
         ? undefined
         : typeof value === "number"
           ? roundToDigits(value, digits)
           : value,
-    );
-    appendTo(groups, key, row);
-  }
+    ),
+  );
   return [...groups.values()].flatMap((all) => (all[0] === undefined ? [] : [{ row: all[0], all }]));
 }
 

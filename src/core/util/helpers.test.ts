@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
-import { definedFields, getOrCreate, groupBy, maxBy, minBy, sum, sumBy } from "./collections.ts";
+import { definedFields, getOrCreate, groupBy, maxBy, minBy, sum, sumBy, totalsBy } from "./collections.ts";
 import { postOrder, reachableFrom } from "./graph.ts";
+import { memoize } from "./memoize.ts";
 import { bisect, clamp, firstInteger, lastInteger } from "./numbers.ts";
 
 test("adds from left to right, so rounding is reproducible", () => {
@@ -50,4 +51,25 @@ test("lists successors first, even in a cycle or a long chain", () => {
 
 test("omits undefined fields, but keeps other falsy values", () => {
   expect(definedFields({ a: undefined, b: null, c: 0 })).toStrictEqual({ b: null, c: 0 });
+});
+
+test("counts or sums the items that have the same key", () => {
+  expect([...totalsBy([3, 2, 1], (value) => value % 2)]).toEqual([
+    [1, 2],
+    [0, 1],
+  ]);
+  expect(
+    totalsBy(
+      [3, 2, 1],
+      (value) => value % 2,
+      (value) => value,
+    ).get(1),
+  ).toBe(4);
+});
+
+test("memoizes by the identity of the first argument, even if the result is null", () => {
+  const compute = vi.fn((_key: object, _other: number) => null);
+  const [memoized, key] = [memoize(compute), {}];
+  for (const [index, each] of [key, key, {}].entries()) memoized(each, index);
+  expect(compute.mock.calls.map(([, other]) => other)).toEqual([0, 2]);
 });

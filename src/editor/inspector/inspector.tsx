@@ -4,6 +4,7 @@ import { annotationLabels } from "#src/core/design/annotations.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { openTableSource } from "#src/editor/shared/data-model/show-table.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -51,7 +52,7 @@ export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX
 function ItemInspector({ design, id }: { readonly design: Design; readonly id: string }): JSX.Element | null {
   const annotation = useSession(({ diagram }) => diagram.annotations.get(id));
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   if (node && kind) return <NodeInspector design={design} node={node} kind={kind} />;
   if (annotation !== undefined) return <AnnotationInspector annotation={annotation} />;
   const edge = design.edges.get(id);

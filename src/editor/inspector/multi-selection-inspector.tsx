@@ -1,6 +1,6 @@
 import { Copy, Trash2 } from "lucide-react";
 import type { JSX } from "react";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
@@ -132,7 +132,7 @@ function formatSelectionCounts(nodeCount: number, edges: number, annotations: nu
 }
 
 function formatKindCounts(nodes: readonly DesignNode[]): string {
-  const groups = groupBy(nodes, ({ kind }) => (catalog.get(kind)?.title ?? kind).toLowerCase());
+  const groups = groupBy(nodes, ({ kind }) => kindTitle(kind).toLowerCase());
   return [...groups].map(([title, { length }]) => (length === 1 ? title : `${length} × ${title}`)).join(", ");
 }
 

@@ -2,7 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { appendTo, ascending, excluding, unique } from "#src/core/util/collections.ts";
+import { ascending, excluding, groupBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import type { Option } from "#src/editor/widgets/fields/options.ts";
 
@@ -120,11 +120,10 @@ export function groupSettings(
   fields: readonly SettingField[],
   shown: readonly string[],
 ): ReadonlyMap<string, readonly SettingField[]> {
-  const groups = new Map<string, SettingField[]>();
-  for (const field of fields) {
-    const title = field.group || "More settings";
-    if (!shown.includes(field.name)) appendTo(groups, title, field);
-  }
+  const groups = groupBy(
+    fields.filter(({ name }) => !shown.includes(name)),
+    ({ group }) => group || "More settings",
+  );
   for (const members of groups.values()) members.sort(ascending((item) => Number(item.advanced)));
   return groups;
 }

@@ -1,4 +1,4 @@
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { kindDirectory, kindTitle } from "#library/catalog.ts";
 import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
 import { withMembers } from "#src/core/appearance/views/view-members.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
@@ -69,7 +69,7 @@ const maxListedTypes = 2;
 function describeGuesses(before: Design, after: Design): readonly string[] {
   const types = [...after.nodes.values()]
     .filter(({ id, guessed }) => !before.nodes.has(id) && guessed?.["kind"] === "position")
-    .map(({ id, name = id, kind }) => `${name} (${catalog.get(kind)?.title ?? kind})`);
+    .map(({ id, name = id, kind }) => `${name} (${kindTitle(kind)})`);
   const edges = [...after.edges.values()].filter(({ id }) => !before.edges.has(id));
   const count = (key: string, value: string): number =>
     edges.filter((edge) => isGuessed(edge, key) && edge.settings?.[key] === value).length;

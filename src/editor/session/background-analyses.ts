@@ -3,7 +3,7 @@ import { shallow } from "zustand/vanilla/shallow";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { omittedRanges } from "#src/core/uncertainty/omitted-ranges.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type {
   BackgroundAnalysisEngine,
@@ -141,16 +141,12 @@ export function currentLikelyRanges(state: SessionState): LikelyRanges | null {
   return isCurrent ? value : omittedRanges(design, headline);
 }
 
-const metricsKeys = new WeakMap<HeadlineReport, string>();
-
 /** A refinement changes the key, but more risks or paths don't. */
-function metricsKey(report: HeadlineReport): string {
-  return getOrCreate(metricsKeys, report, () => {
-    const journeys = report.journeys.map(({ latencyMs, answeredRatio, exactness }) => [
-      latencyMs,
-      answeredRatio,
-      exactness,
-    ]);
-    return JSON.stringify([report.load, report.loadLimit, report.cost.monthlyTotal, journeys]);
-  });
-}
+const metricsKey = memoize((report: HeadlineReport): string => {
+  const journeys = report.journeys.map(({ latencyMs, answeredRatio, exactness }) => [
+    latencyMs,
+    answeredRatio,
+    exactness,
+  ]);
+  return JSON.stringify([report.load, report.loadLimit, report.cost.monthlyTotal, journeys]);
+});

@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { expandSelection } from "#src/core/design/fragment.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
@@ -14,7 +15,7 @@ export function describeItems(design: Design, ids: Iterable<string>): string {
   const [firstRoot] = roots;
   const group = roots.length === 1 && all.size > 1 ? design.nodes.get(firstRoot ?? "") : undefined;
   const counts = new Map<string, number>();
-  const count = (noun: string) => counts.set(noun, (counts.get(noun) ?? 0) + 1);
+  const count = (noun: string) => addTo(counts, noun, 1);
   for (const id of all) {
     if (id === group?.id) continue;
     const annotation = design.annotations.get(id);

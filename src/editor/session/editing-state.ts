@@ -2,8 +2,8 @@ import type { Change } from "#src/core/design/change.ts";
 import { currentVersion } from "#src/core/design/design-schema.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
 
 /** The undo history and field drafts, which are saved with a design so that they survive a reload. */
@@ -20,9 +20,6 @@ const maxSteps = 100;
 const maxDrafts = 100;
 /** The combined size limit of the undo steps and drafts, in UTF-16 code units (2 MB). */
 const maxLength = 1_000_000;
-
-/** Caches the JSON of each undo step. Steps are immutable. */
-const stepJsonCache = new WeakMap<UndoStep, string>();
 
 /**
  * Serializes the state within the size limit, preferring the newest undo steps, then redo steps. Returns null if there
@@ -50,17 +47,15 @@ export function serializeEditingState({ steps, drafts }: EditingState): string |
   return `{"version":${version},"design":${currentVersion},"drafts":${draftText},"done":[${done}],"undone":[${undone}]}`;
 }
 
-function serializeStep(step: UndoStep): string {
-  return getOrCreate(stepJsonCache, step, () => {
-    const { label, change, selectionBefore, selectionAfter } = step;
-    return JSON.stringify([
-      label,
-      withImageRefs(change),
-      serializeSelection(selectionBefore),
-      serializeSelection(selectionAfter),
-    ]);
-  });
-}
+const serializeStep = memoize((step: UndoStep): string => {
+  const { label, change, selectionBefore, selectionAfter } = step;
+  return JSON.stringify([
+    label,
+    withImageRefs(change),
+    serializeSelection(selectionBefore),
+    serializeSelection(selectionAfter),
+  ]);
+});
 
 /** Replaces image data with references, because each image is stored once, separately from the undo steps. */
 function withImageRefs(change: Change): Change {

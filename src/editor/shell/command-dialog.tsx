@@ -1,6 +1,6 @@
 import { BookOpen } from "lucide-react";
 import { useCallback, useEffect, useMemo, useState } from "react";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -56,7 +56,7 @@ export function CommandDialog({ onClose }: { readonly onClose: () => void }) {
       id: `part ${node.id}`,
       label: recordName(node),
       kind: node.kind,
-      hint: catalog.get(node.kind)?.title ?? node.kind,
+      hint: kindTitle(node.kind),
       icon: renderKindIcon(node.kind),
       onRun: () => {
         session.select([node.id], []);

@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -21,7 +21,7 @@ export function listSearchableItems(design: Design): readonly SearchableItem[] {
   const nodes = [...design.nodes.values()].map(({ id, kind }) => ({
     id,
     label: nodeName(design, id),
-    hint: catalog.get(kind)?.title ?? kind,
+    hint: kindTitle(kind),
   }));
   const views = [...design.views.values()].flatMap((view) => [
     { id: view.id, label: recordName(view), hint: "View", view },

@@ -15,7 +15,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { serviceName } from "#src/core/inference/rules/target-groups.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { appendTo, definedFields, mapValues, minOf, sum } from "#src/core/util/collections.ts";
+import { appendTo, definedFields, mapValues, minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { Measured } from "./imported-graph.ts";
@@ -176,7 +176,7 @@ function withRoutingWeights(design: Design): Design {
   const callsOf = (edge: DesignEdge, id: string): number => meanCalls({ calls: edgeSettingsOf(edge).calls ?? 1 }, id);
   for (const options of routes.values()) {
     if (journeys.every(({ id }) => options.filter((edge) => callsOf(edge, id) > 0).length < 2)) continue;
-    const totals = new Map(journeys.map(({ id }) => [id, round(sum(options.map((edge) => callsOf(edge, id))))]));
+    const totals = new Map(journeys.map(({ id }) => [id, round(sumBy(options, (edge) => callsOf(edge, id)))]));
     const rates = options.map((edge) =>
       sum(journeys.map(({ id, ratePerSecond }) => (ratePerSecond || 1) * callsOf(edge, id))),
     );

@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { kindTitle } from "#library/catalog.ts";
 import { typeAlternatives } from "#src/core/assumptions/component-guesses.ts";
 import { type Decision, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import type { Guess } from "#src/core/assumptions/guess.ts";
@@ -74,7 +74,7 @@ function listWordGuesses(design: Design, components: Review["components"]): read
     const component = components.get(id);
     const guess = component && guessed?.["kind"] !== "position" ? findKindGuess(component, kind) : undefined;
     if (guess === undefined) return [];
-    const label = inSentence(catalog.get(kind)?.title ?? kind);
+    const label = inSentence(kindTitle(kind));
     const alternatives = typeAlternatives(kind, guess.alternative);
     return { ...guess, type: "type", record: id, subject: name, label, values: { kind }, rules: [], alternatives };
   });

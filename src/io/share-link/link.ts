@@ -6,7 +6,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decompress } from "../png-design.ts";
@@ -22,7 +22,7 @@ export const linkLimits = { mail: 2000, chats: 3900, documents: 8000 } as const;
 /** Encodes a design as the payload of a share link, which opens on the given view or else on the main diagram. */
 export function packDesign(design: Design, viewId = ""): string {
   const packed = deflateSync(new TextEncoder().encode(JSON.stringify(designToValue(design))), { level: 9 });
-  const text = toBase64(packed).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  const text = toBase64Url(packed);
   // A number survives chat apps better than an ID, which can have any letter and end with punctuation.
   const viewNumber = [...design.views.keys()].indexOf(viewId) + 1;
   // Apps leave trailing punctuation out of a link. "AA" is a zero byte after the stream's end, which decoders ignore.

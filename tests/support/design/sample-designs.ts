@@ -17,6 +17,8 @@ const kindTable: ReadonlyMap<
   ["region", { container: true, settings: {} }],
 ]);
 
+export const testKindIds = [...kindTable.keys()];
+
 export const testKinds: KindDirectory = {
   has: (kind) => kindTable.has(kind),
   isContainer: (kind) => kindTable.get(kind)?.container ?? false,
@@ -27,7 +29,7 @@ export const testKinds: KindDirectory = {
     const lowercase = word.toLowerCase();
     return lowercase === "store" ? ["cache", "database"] : kindTable.has(lowercase) ? [lowercase] : [];
   },
-  allKinds: () => [...kindTable.keys()],
+
   numberOf: (kind, settings, name) => {
     const known = kindTable.get(kind)?.settings ?? {};
     if (!Object.hasOwn(known, name)) return undefined;

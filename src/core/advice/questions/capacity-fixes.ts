@@ -1,5 +1,6 @@
 import { fleetsOf } from "#src/core/compile/fleet.ts";
 import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -75,7 +76,7 @@ function demandOn(context: RemedyContext, { settled }: TimedResult, id: string):
   const [node, row] = [context.node(id), required(itemById(settled.report().nodes, id), id)];
   const isClipped = saturates(row.unclippedUtilization) && Number.isFinite(row.unclippedUtilization);
   const utilization = isClipped ? row.unclippedUtilization : row.demandUtilization;
-  const [fleet, instances] = [context.fleetOf(node), node.serving?.instances ?? 1];
+  const [fleet, instances] = [context.fleetOf(node), instancesOf(node)];
   const { instancesLeft, zoneLosses } = settled.compiled.state;
   const survivors = Math.max(1, Math.round(instances * (instancesLeft.get(id) ?? 1)));
   // An uneven count would put more of the traffic in another zone, and so make that zone's outage worse.

@@ -61,7 +61,7 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
   const count = (amount: number): readonly [string, boolean] => [formatCount(amount, { digits }), amount > 0];
   const rowIfAny = (label: string, key: "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
     result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => count(impact[key]))] : [];
-  const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id ?? "");
+  const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
   const latency = before && {
     ...row(
       "p99 latency",

@@ -8,7 +8,8 @@ import type { View } from "#src/core/design/views/view.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
-import { appendTo, excluding, findById, getOrCreate, idsOf, unique } from "#src/core/util/collections.ts";
+import { appendTo, excluding, findById, idsOf, unique } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 
 /** Decides which nodes a view shows: its members, and the groups around them. */
@@ -54,18 +55,14 @@ export function withoutMembers(design: Design, view: View, ids: readonly string[
   return withViewFields(next, { excluded: unique([...excluded, ...removed.filter((id) => remaining.has(id))]) });
 }
 
-const outsideEnds = new WeakMap<Design, ReadonlyMap<string, readonly string[]>>();
-
 /** Maps each card to the far end of each of its connections that lead outside the view. */
-export function outsideEndsOf(diagram: Design): ReadonlyMap<string, readonly string[]> {
-  return getOrCreate(outsideEnds, diagram, () => {
-    const ends = new Map<string, string[]>();
-    const { shownAs } = collapsedViewOf(diagram);
-    const isHidden = (id: string): boolean | undefined => diagram.shown?.hidden.has(id);
-    for (const { source, target } of diagram.edges.values()) {
-      const [near, far] = isHidden(source) ? [target, source] : [source, target];
-      if (isHidden(far) && !isHidden(near)) appendTo(ends, shownAs.get(near) ?? near, far);
-    }
-    return ends;
-  });
-}
+export const outsideEndsOf = memoize((diagram: Design): ReadonlyMap<string, readonly string[]> => {
+  const ends = new Map<string, string[]>();
+  const { shownAs } = collapsedViewOf(diagram);
+  const isHidden = (id: string): boolean | undefined => diagram.shown?.hidden.has(id);
+  for (const { source, target } of diagram.edges.values()) {
+    const [near, far] = isHidden(source) ? [target, source] : [source, target];
+    if (isHidden(far) && !isHidden(near)) appendTo(ends, shownAs.get(near) ?? near, far);
+  }
+  return ends;
+});

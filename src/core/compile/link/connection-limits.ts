@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
@@ -23,7 +24,7 @@ interface Limit {
 function limitOf(edge: ResolvedEdge): Limit | null {
   const policy = upstreamPolicyOf(edge);
   if (policy === null || policy.maxConnections === null) return null;
-  const proxies = edge.source.serving?.instances ?? 1;
+  const proxies = instancesOf(edge.source);
   const queueLimit = policy.queueLimit === null ? null : policy.queueLimit * proxies;
   return { connections: policy.maxConnections * proxies, queueLimit, queueTimeoutMs: policy.queueTimeoutMs };
 }

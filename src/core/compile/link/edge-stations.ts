@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { callBytes, maxCallBytes } from "#src/core/design/call-bytes.ts";
 import type { Program, Station } from "#src/core/engine/model/analysis-model.ts";
 import { payloadsOf } from "../resolve/batches.ts";
@@ -71,7 +72,7 @@ function buildPoolStation(
   caller: number,
 ): Station {
   const scaling = stations[caller]?.autoscaling;
-  const instances = scaling?.maxInstances ?? edge.source.serving?.instances ?? 1;
+  const instances = scaling?.maxInstances ?? instancesOf(edge.source);
   const shares = scaling === undefined ? (stations[caller]?.queueFractions ?? null) : null;
   return {
     ...defaultStation,

@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { includedIops } from "#src/core/component-api/deployment/instance-price.ts";
 import { type Deployment, dataMemoryShare } from "#src/core/component-api/deployment/resolve-deployment.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
@@ -134,7 +135,7 @@ function copiesOf({ kind, rawSettings, settings, serving }: ResolvedNode): numbe
 function storedPerInstance(resolved: ResolvedDesign, node: ResolvedNode): number {
   if (!("diskIops" in node.settings)) return 0;
   const bytes = Number(node.settings["storedBytes"] ?? primaryOf(resolved, node).settings["storedBytes"] ?? 0);
-  return bytes && (bytes * copiesOf(node)) / (node.serving?.instances ?? 1);
+  return bytes && (bytes * copiesOf(node)) / instancesOf(node);
 }
 
 function primaryOf({ incoming }: ResolvedDesign, node: ResolvedNode): ResolvedNode {

@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { getOrCreate, sum } from "#src/core/util/collections.ts";
 import {
@@ -49,7 +50,7 @@ export class PartitionLayout {
   addStation(node: ResolvedNode, build: (isKeyed: boolean) => Station | null): Station | null {
     const partitioning = partitioningOf(this.resolved, node);
     const station = build(hasMultiplePartitions(partitioning));
-    const instances = node.serving?.instances ?? 1;
+    const instances = instancesOf(node);
     const failed = this.scenario.failedInstances?.get(node.node.id) ?? 0;
     if (station === null) return null;
     if (partitioning === null)
@@ -116,7 +117,7 @@ export class PartitionLayout {
   countAvailableInstances(node: ResolvedNode, request: VisitRequest): number {
     if (this.scenario.down.has(node.node.id) || request.keys?.unavailableAt === node.index) return 0;
     const state = this.states.get(node.index);
-    if (state === undefined) return node.serving?.instances ?? 1;
+    if (state === undefined) return instancesOf(node);
     return state.partitioning.shards * instancesUp(state, request.keys);
   }
 

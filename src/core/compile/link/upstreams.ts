@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ProxyCall, Upstream, UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
 import { appendTo, maxBy, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
@@ -37,7 +38,7 @@ export function findUpstreams(resolved: ResolvedDesign): ReadonlyMap<number, Ups
   for (const node of resolved.nodes) {
     const policy = node.expectations.upstream;
     if (policy === undefined) continue;
-    const total = (limit: number | null) => (limit === null ? null : limit * (node.serving?.instances ?? 1));
+    const total = (limit: number | null) => (limit === null ? null : limit * instancesOf(node));
     for (const edges of interchangeableEdges(resolved.edges.filter(({ source }) => source.index === node.index))) {
       const upstream: Upstream = {
         ...policy,

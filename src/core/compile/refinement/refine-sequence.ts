@@ -1,7 +1,7 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { addTo, sumBy } from "#src/core/util/collections.ts";
+import { sumBy, totalsBy } from "#src/core/util/collections.ts";
 
 /**
  * Scales each call's latency as the simulation scaled its target's, so that the calls add up to the refined mean.
@@ -34,7 +34,10 @@ export function refineSequence(
 }
 
 function timeByOwner(steps: readonly FlowStepReport[]): ReadonlyMap<string, number> {
-  const totals = new Map<string, number>();
-  for (const { node, latency } of steps) addTo(totals, ownerId(node), latency?.ownMs ?? 0);
+  const totals = totalsBy(
+    steps,
+    ({ node }) => ownerId(node),
+    ({ latency }) => latency?.ownMs ?? 0,
+  );
   return totals;
 }

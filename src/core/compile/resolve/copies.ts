@@ -1,7 +1,7 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Program, RouteOption, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
-import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, sumBy, totalsBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
@@ -49,9 +49,7 @@ export function hasCopy(edge: ResolvedEdge, callerEdges: readonly ResolvedEdge[]
 /** Splits edges into groups whose targets are copies, in file order. */
 export function groupCopies(edges: readonly ResolvedEdge[]): readonly Copies[] {
   const groups = new Map<number, [ResolvedEdge, ...ResolvedEdge[]]>();
-  for (const edge of edges) {
-    appendTo(groups, edge.copyGroup, edge);
-  }
+  for (const edge of edges) appendTo(groups, edge.copyGroup, edge);
   return [...groups.values()];
 }
 
@@ -70,8 +68,11 @@ export function routeToCopy(
   if (first === undefined) return null;
   if (second === undefined) return balance(first, policy, call);
   const fractions = routingFractions(first[0].source, declared, policy);
-  const shares = new Map<number, number>();
-  for (const [index, { copyGroup }] of declared.entries()) addTo(shares, copyGroup, fractions[index] ?? 0);
+  const shares = totalsBy(
+    declared,
+    ({ copyGroup }) => copyGroup,
+    (_, index) => fractions[index] ?? 0,
+  );
   const shareOf = ([{ copyGroup }]: Copies): number => shares.get(copyGroup) ?? 0;
   const total = sumBy(groups, (group) => shareOf(group));
   return {

@@ -1,5 +1,5 @@
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** Tracks a request inside a call loop (such as A → B → A), so that the loop can end. */
@@ -89,19 +89,18 @@ export class Loops {
 
   /** Returns the replication edges that carry a write from `origin` to every peer, as a breadth-first spanning tree. */
   private treeFrom(origin: number): ReadonlySet<number> {
-    const cached = this.treeByOrigin.get(origin);
-    if (cached !== undefined) return cached;
-    const tree = new Set<number>();
-    const reached = new Set([origin]);
-    for (const node of reached) {
-      for (const { target, index } of this.peerEdges.get(node) ?? []) {
-        if (reached.has(target.index)) continue;
-        reached.add(target.index);
-        tree.add(index);
+    return getOrCreate(this.treeByOrigin, origin, () => {
+      const tree = new Set<number>();
+      const reached = new Set([origin]);
+      for (const node of reached) {
+        for (const { target, index } of this.peerEdges.get(node) ?? []) {
+          if (reached.has(target.index)) continue;
+          reached.add(target.index);
+          tree.add(index);
+        }
       }
-    }
-    this.treeByOrigin.set(origin, tree);
-    return tree;
+      return tree;
+    });
   }
 }
 

@@ -1,20 +1,16 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
-
-const modeledDesigns = new WeakMap<Design, Design>();
+import { memoize } from "#src/core/util/memoize.ts";
 
 /**
  * Returns the design without its shapes and display-only edges, which add no load, loops, or failures. The result is
  * memoized, and is the input object if it has none.
  */
-export function modeledDesign(design: Design): Design {
-  return getOrCreate(modeledDesigns, design, () => {
-    const components = withoutShapes(design);
-    const edges = [...components.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
-    return edges.length === components.edges.size ? components : { ...components, edges: new Map(edges) };
-  });
-}
+export const modeledDesign = memoize((design: Design): Design => {
+  const components = withoutShapes(design);
+  const edges = [...components.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
+  return edges.length === components.edges.size ? components : { ...components, edges: new Map(edges) };
+});
 
 /** Maps the indices in error paths from the modeled design back to the full design. */
 export function remapErrorPaths(design: Design, errors: readonly Problem[]): readonly Problem[] {

@@ -6,6 +6,7 @@ import { isSyncReplication } from "./batches.ts";
 import { dependsOnCacheOutcome } from "./call-conditions.ts";
 import type { Operation } from "./read-write-operations.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
+import { instancesOf } from "./resolved-design.ts";
 
 /**
  * Returns the partitioning that determines which requests fail when an instance fails. Null if the other instances can
@@ -35,7 +36,7 @@ export function isBackedCache(
 
 /** Returns a replica node's partitioning, where each instance stores its whole shard. */
 function replicaPartitioning({ incoming }: ResolvedDesign, node: ResolvedNode): Partitioning | null {
-  const instances = node.serving?.instances ?? 1;
+  const instances = instancesOf(node);
   if (instances === 1) return null;
   const shards = Number(node.settings["shards"] ?? 1);
   const isSynchronous = (incoming[node.index] ?? []).some(isSyncReplication);

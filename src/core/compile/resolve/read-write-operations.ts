@@ -1,7 +1,8 @@
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy, mapValues } from "#src/core/util/collections.ts";
+import { groupBy, mapValues } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
 export type Operation = NonNullable<Journey["operation"]>;
@@ -42,19 +43,15 @@ interface JourneyOperations {
   readonly reading: ReadonlySet<string>;
 }
 
-const operationsCache = new WeakMap<Design, ReadonlyMap<string, JourneyOperations> | null>();
-
 /** Returns the operations by journey ID, or null if no call sets an operation. */
-function mixedJourneys(design: Design): ReadonlyMap<string, JourneyOperations> | null {
-  return getOrCreate(operationsCache, design, () => {
-    const isMixed =
-      [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined) ||
-      [...design.journeys.values()].some(({ route }) =>
-        route?.some(({ calls }) => calls.some((call) => "operation" in call)),
-      );
-    return isMixed ? traceAllJourneys(design) : null;
-  });
-}
+const mixedJourneys = memoize((design: Design): ReadonlyMap<string, JourneyOperations> | null => {
+  const isMixed =
+    [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined) ||
+    [...design.journeys.values()].some(({ route }) =>
+      route?.some(({ calls }) => calls.some((call) => "operation" in call)),
+    );
+  return isMixed ? traceAllJourneys(design) : null;
+});
 
 function traceAllJourneys({ edges, journeys }: Design): ReadonlyMap<string, JourneyOperations> {
   const outgoing = groupBy(edges.values(), (edge) => edge.source);

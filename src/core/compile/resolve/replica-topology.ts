@@ -2,19 +2,16 @@ import { findHosting } from "#src/core/component-api/deployment/hostings.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { distanceOf } from "./network-distance.ts";
 import { defaultEdgeMode } from "./resolve-edges.ts";
 import type { Catalog } from "./resolved-design.ts";
-
-const primariesByDesign = new WeakMap<Design, ReadonlyMap<string, DesignNode>>();
 
 /**
  * Maps the ID of each drawn replica to the data store that it replicates, directly or through other replicas. If it
  * replicates several, the first connection counts.
  */
-export function primariesOfReplicas(design: Design, catalog: Catalog): ReadonlyMap<string, DesignNode> {
-  const cached = primariesByDesign.get(design);
-  if (cached !== undefined) return cached;
+export const primariesOfReplicas = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignNode> => {
   const roleOf = (id: string) => kindOfNode(design, catalog, id)?.role ?? "server";
   const upstream = new Map<string, string>();
   for (const { source, target, settings, drawnOnly } of design.edges.values()) {
@@ -30,9 +27,9 @@ export function primariesOfReplicas(design: Design, catalog: Catalog): ReadonlyM
     const primary = design.nodes.get(id);
     if (primary !== undefined) primaries.set(replica, primary);
   }
-  primariesByDesign.set(design, primaries);
+
   return primaries;
-}
+});
 
 /** Returns the number of shards that a drawn replica covers, each with its own `instances`. 1 for any other node. */
 export function replicatedShards(design: Design, catalog: Catalog, id: string): number {

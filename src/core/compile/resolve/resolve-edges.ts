@@ -12,6 +12,7 @@ import { withCopyGroups } from "./copies.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { poolerConnections } from "./pooler-stations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { instancesOf } from "./resolved-design.ts";
 import { withRingWeights } from "./routing-fractions.ts";
 
 /** Applies defaults and inferred settings to one node's outgoing edges, which must be in file order. */
@@ -98,6 +99,6 @@ export function defaultEdgeMode(source: Role, target: Role, incoming: ResolvedEd
 function breakerOf(settings: EdgeSettings, source: ResolvedNode): CircuitBreaker | null {
   const setting = settings.circuitBreaker ?? source.expectations.outgoingBreaker ?? false;
   if (setting === false) return null;
-  const instances = source.serving?.instances ?? 1;
+  const instances = instancesOf(source);
   return { instances, ...circuitBreakerDefaults, ...(setting === true ? {} : setting) };
 }

@@ -248,3 +248,8 @@ export function outgoingEdges(
 ): readonly ResolvedEdge[] {
   return outgoing[node.index] ?? [];
 }
+
+/** A node that serves no requests counts as one instance. */
+export function instancesOf({ serving }: ResolvedNode): number {
+  return serving?.instances ?? 1;
+}

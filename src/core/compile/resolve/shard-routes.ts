@@ -1,6 +1,7 @@
 import type { Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { routeReads } from "./replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { instancesOf } from "./resolved-design.ts";
 import { isRouted, routingFractions } from "./routing-fractions.ts";
 
 /** A router's edges to one shard's primary, replicas, or both. */
@@ -49,7 +50,7 @@ export function routeToShard(
   const steps = reachable.map(({ primary, edges }) =>
     routeReads(
       primary,
-      edges.map((edge) => ({ node: edge.target, weight: edge.target.serving?.instances ?? 1, step: call(edge) })),
+      edges.map((edge) => ({ node: edge.target, weight: instancesOf(edge.target), step: call(edge) })),
     ),
   );
   const router = reachable[0]?.first.source;

@@ -9,11 +9,12 @@ import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, groupBy, maxOf } from "#src/core/util/collections.ts";
-import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
+import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import { finiteOrNull, ratioOrZero, roundToDigits } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { payloadsOf } from "../resolve/batches.ts";
-import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import type { ResolvedCache, ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 import type { OperationRates } from "./operation-rates.ts";
 
 /** A cache counts as warm at this fraction of its steady-state hit ratio. */
@@ -105,12 +106,8 @@ function ratesAt(
   };
 }
 
-const edgesByCacheMemo = new WeakMap<ResolvedDesign, ReadonlyMap<string | null, readonly ResolvedEdge[]>>();
-
 /** Groups edges by the ID of the cache that their condition refers to. */
-function edgesByCache(resolved: ResolvedDesign) {
-  return getOrCreate(edgesByCacheMemo, resolved, () => groupBy(resolved.edges, ({ of }) => of));
-}
+const edgesByCache = memoize((resolved: ResolvedDesign) => groupBy(resolved.edges, ({ of }) => of));
 
 /**
  * Returns the milliseconds in one time unit of the cache model, which depends on the read rate. Uses the rate that the
@@ -128,19 +125,18 @@ interface CacheMetrics {
 }
 
 /** Memoizes the load-independent metrics. */
-const metricsMemo = new WeakMap<ComputedCache, CacheMetrics>();
-
-function cacheMetricsOf(computed: ComputedCache): CacheMetrics {
-  return getOrCreate(metricsMemo, computed, () => {
-    const { demand, cache, content } = computed;
-    const total = totalRate(demand);
-    return {
-      warmUp: warmUpTime(demand, content.capacityKeys, cache.hitRatio, warmFraction),
-      hottestFraction: total === 0 ? 0 : maxOf(demand, ({ rate }) => rate, 0) / total,
-      staleness: null,
-    };
-  });
-}
+const cacheMetricsOf = memoize((computed: ComputedCache): CacheMetrics => {
+  const { demand, cache, content } = computed;
+  const total = totalRate(demand);
+  return {
+    warmUp: warmUpTime(demand, content.capacityKeys, cache.hitRatio, warmFraction),
+    hottestFraction: ratioOrZero(
+      maxOf(demand, ({ rate }) => rate, 0),
+      total,
+    ),
+    staleness: null,
+  };
+});
 
 function stalenessAt(computed: ComputedCache, { reads, stalingWrites }: Rates, unitMs: number): Staleness {
   // Writes from the design's traffic scale with the reads. A write rate in the cache's settings stays constant.

@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -30,7 +31,7 @@ function behindRouters(compiled: CompiledDesign, prepared: PreparedModel): reado
         sumBy(
           connections.flatMap(({ index }) => compiled.callsOfEdge[index] ?? []),
           (call) => prepared.unthrottled.attempts[call] ?? 0,
-        ) / (primary.serving?.instances ?? 1),
+        ) / instancesOf(primary),
     }));
     const mean = sumBy(rates, ({ rate }) => rate) / rates.length;
     return rates.filter(({ rate }) => rate > 0 && rate >= hotShardFactor * mean).map(({ node }) => node);

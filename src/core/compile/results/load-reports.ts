@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Preset } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -52,7 +53,7 @@ export function loadReports(compiled: CompiledDesign, solution: Solution, causes
         ...(limitBasis !== undefined && { limitBasis }),
         ...(readsPerSecond !== undefined && { readsPerSecond }),
         ...definedFields({ assumedMachine: assumedMachineId(node) }),
-        ...(isAutoSized(node.node, node.kind) && { instances: node.serving?.instances ?? 1, autoSized: true as const }),
+        ...(isAutoSized(node.node, node.kind) && { instances: instancesOf(node), autoSized: true as const }),
       };
     }),
   };

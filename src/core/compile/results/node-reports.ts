@@ -1,3 +1,4 @@
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { exceedsModelMemory } from "#src/core/component-api/models/model-server.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
@@ -308,7 +309,7 @@ function computeInstancesNeeded(
     ? recommendSkewedInstances((utilization * instances) / skewAt(instances), skewAt, { needsSpare: false })
     : null;
   const instancesNeeded = forPartitions ?? countAtTarget(utilization * instances);
-  const withOneDown = fleet.utilizationWithOneDown(utilization, node.serving?.instances ?? 1);
+  const withOneDown = fleet.utilizationWithOneDown(utilization, instancesOf(node));
   return instancesNeeded > instances || saturates(withOneDown)
     ? { instancesNeeded, instancesRecommended: fleet.recommend(utilization, instances) }
     : { instancesNeeded };

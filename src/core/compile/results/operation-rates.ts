@@ -1,5 +1,5 @@
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { addTo, sumBy } from "#src/core/util/collections.ts";
+import { sumBy, totalsBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedDesign } from "../resolve/resolved-design.ts";
 
@@ -73,8 +73,11 @@ function extraWrites(
 ): readonly (readonly [node: number, rate: number])[] {
   const storeOf = (node: number): number =>
     nodes[node]?.kind.id === "shard" ? (incoming[node]?.[0]?.source.index ?? node) : node;
-  const rateByStore = new Map<number, number>();
-  for (const [node, rate] of written) addTo(rateByStore, storeOf(node), rate);
+  const rateByStore = totalsBy(
+    [...written],
+    ([node]) => storeOf(node),
+    ([, rate]) => rate,
+  );
   return [...written].map(([node, rate]) => [
     node,
     rate * Math.max(0, 1 - requests / (rateByStore.get(storeOf(node)) ?? rate)),

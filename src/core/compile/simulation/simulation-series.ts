@@ -164,7 +164,7 @@ function nodePoint(
 }
 
 function meanOf(values: readonly number[]): number {
-  return values.length === 0 ? 0 : sum(values) / values.length;
+  return ratioOrZero(sum(values), values.length);
 }
 
 function meanOfFinite(values: readonly number[]): number | null {

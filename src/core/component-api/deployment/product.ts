@@ -1,5 +1,5 @@
 import { byDefinition, type SettingSource } from "#src/core/design/setting-builders.ts";
-import { filterKeys } from "#src/core/util/collections.ts";
+import { filterKeys, findById } from "#src/core/util/collections.ts";
 import type { Preset, PresetRow } from "../kind.ts";
 import { productName } from "../product-name.ts";
 
@@ -75,7 +75,7 @@ export function splitPresets(
   const products = [...listed];
   const presets = rows.map((row): Preset => {
     const { productId, ...settings } = row.settings;
-    const known = products.find(({ id }) => id === productId);
+    const known = findById(products, productId);
     const source = row.source ?? known?.source ?? byDefinition;
     const hasSpeed = speedSettings.some((key) => key !== "cpusPerInstance" && key in settings);
     if (known !== undefined || (productId === undefined && (needsProductId || !hasSpeed))) return { ...row, source };

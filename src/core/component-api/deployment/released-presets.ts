@@ -1,5 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { findById, maxBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComponentKind, Preset } from "../kind.ts";
 import { speedSettings } from "./product.ts";
@@ -85,7 +85,7 @@ export function findReleasedPreset(
 ): { readonly preset: Preset; readonly keys: readonly string[] } | null {
   if (!speedSettings.some((key) => key in settings)) return null;
   const matches = kind.presets.flatMap((preset) => {
-    const product = kind.products.find(({ id }) => id === preset.settings["productId"]);
+    const product = findById(kind.products, preset.settings["productId"]);
     // Only the table tells a hosted preset apart from its product.
     if ("hosting" in preset.settings && !(preset.id in releasedSpeeds)) return [];
     const speeds = releasedSpeeds[preset.id] ?? speedSettings.map((key) => product?.settings[key]);

@@ -1,6 +1,7 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import type { CpuQuota } from "#src/core/engine/model/analysis-model.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { type Hosting, hostingsOf, impliedHosting } from "./hostings.ts";
 import { findMachine, type Machine } from "./machines.ts";
@@ -49,10 +50,9 @@ export const dataMemoryShare = 0.75;
 
 /** Derives a component's default settings from its product, workload, hosting, and machine. */
 export function resolveDeployment(kind: DeployableKind, configured: SettingValues): Deployment {
-  const product = kind.products.find(({ id }) => id === configured["productId"]) ?? null;
+  const product = findById(kind.products, configured["productId"]) ?? null;
   const machine = typeof configured["machine"] === "string" ? findMachine(configured["machine"]) : null;
-  const hosting =
-    hostingsOf(kind.id).find(({ id }) => id === configured["hosting"]) ?? (machine && impliedHosting(kind.id, machine));
+  const hosting = findById(hostingsOf(kind.id), configured["hosting"]) ?? (machine && impliedHosting(kind.id, machine));
   const work: Work = { ...kind.work, ...product };
   const { workload: usual = "typical", workloads = kind.servesQueries ? queryWorkloads : requestWorkloads } = work;
   const workload = (["light", "typical", "heavy"] as const).find((id) => id === configured["workload"]) ?? usual;

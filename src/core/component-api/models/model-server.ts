@@ -2,7 +2,7 @@ import * as v from "valibot";
 import type { Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { choice, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { findById, maxBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { findHosting, machinesFor } from "../deployment/hostings.ts";
 import { findMachine, type Machine } from "../deployment/machines.ts";
@@ -69,8 +69,7 @@ export type ServedModel = InferenceJob & Engine;
 /** Returns null if the service doesn't run a model. */
 export function servedModelOf(settings: SettingValues): ServedModel | null {
   const [named, count] = [textSetting(settings, "model"), positiveSetting(settings, "modelParameters")];
-  const engine =
-    engines.find(({ id }) => id === settings["productId"]) ?? (named !== "" || count !== undefined ? vllm : null);
+  const engine = findById(engines, settings["productId"]) ?? (named !== "" || count !== undefined ? vllm : null);
   const size = engine && (modelSizeOf(named, count) ?? modelSizeOf(engine.model));
   if (engine === null || size === null) return null;
   const tokens = tokensOf(settings, size.parameters >= minGeneratorParameters && !isEmbeddingModel(named));

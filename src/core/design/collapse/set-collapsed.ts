@@ -1,4 +1,4 @@
-import { addTo, descending, idsOf } from "#src/core/util/collections.ts";
+import { descending, idsOf, totalsBy } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import { relativeBoxOf } from "../geometry/annotation-text.ts";
@@ -152,8 +152,10 @@ const maxMemberFraction = 2 / 3;
 export function collapseLargeDesign(design: Design, isContainer: IsContainer): Design {
   const components = [...design.nodes.values()].filter(({ kind }) => !isContainer(kind));
   if (components.length <= maxOpenComponents) return design;
-  const counts = new Map<string, number>();
-  for (const group of components.flatMap(({ id }) => ancestorsOf(design, id))) addTo(counts, group, 1);
+  const counts = totalsBy(
+    components.flatMap(({ id }) => ancestorsOf(design, id)),
+    (group) => group,
+  );
   const isCandidate = (id: string): boolean => {
     const count = counts.get(id) ?? 0;
     return count >= minCardMembers && count <= maxMemberFraction * components.length;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { testKinds } from "#tests/support/design/sample-designs.ts";
+import { testKindIds, testKinds } from "#tests/support/design/sample-designs.ts";
 import type { Design, Position } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
 import { absolutePosition } from "../queries.ts";
 import { dropItems } from "./group-commands.ts";
 
-const container = testKinds.allKinds().find((kind) => testKinds.isContainer(kind)) ?? "";
+const container = testKindIds.find((kind) => testKinds.isContainer(kind)) ?? "";
 
 const design: Design = {
   ...emptyDesign("Drop"),

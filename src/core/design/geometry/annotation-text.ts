@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { Annotation } from "../document.ts";
 import { type Box, type Size, zeroPoint } from "./box.ts";
@@ -56,23 +56,19 @@ interface Measured {
   readonly size: Size;
 }
 
-const measured = new WeakMap<Annotation, Measured>();
-
-function measure(annotation: Annotation): Measured {
-  return getOrCreate(measured, annotation, () => {
-    if (fitsContent(annotation)) {
-      const font = annotationFontOf(annotation);
-      const layout = layoutText(annotation.text || " ", font, maxTextEms * font.size, true);
-      return {
-        layout,
-        size: { width: Math.ceil(Math.max(font.size, layout.width)), height: Math.ceil(layout.height) },
-      };
-    }
-    const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
-    const layout = layOutAt(annotation, width);
-    return { layout, size: { width, height: Math.max(height, paddedHeight(annotation, layout)) } };
-  });
-}
+const measure = memoize((annotation: Annotation): Measured => {
+  if (fitsContent(annotation)) {
+    const font = annotationFontOf(annotation);
+    const layout = layoutText(annotation.text || " ", font, maxTextEms * font.size, true);
+    return {
+      layout,
+      size: { width: Math.ceil(Math.max(font.size, layout.width)), height: Math.ceil(layout.height) },
+    };
+  }
+  const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
+  const layout = layOutAt(annotation, width);
+  return { layout, size: { width, height: Math.max(height, paddedHeight(annotation, layout)) } };
+});
 
 /** Returns the size of the content, or else the set or default size with the height increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {

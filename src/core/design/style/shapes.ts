@@ -1,4 +1,5 @@
-import { definedFields, getOrCreate, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
+import { definedFields, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
 import { userSettings } from "../guesses.ts";
 import { nodeSize } from "../node-sizes.ts";
@@ -14,17 +15,13 @@ export function touchesShape({ nodes }: Pick<Design, "nodes">, edge: Pick<Design
   return isShape(nodes.get(edge.source)) || isShape(nodes.get(edge.target));
 }
 
-const shapeless = new WeakMap<Design, Design>();
-
 /** Returns the design without its shapes and their connections. It's the input object if there are none. */
-export function withoutShapes(design: Design): Design {
-  return getOrCreate(shapeless, design, () => {
-    const nodes = [...design.nodes].filter(([, node]) => !isShape(node));
-    if (nodes.length === design.nodes.size) return design;
-    const edges = [...design.edges].filter(([, edge]) => !touchesShape(design, edge));
-    return { ...design, nodes: new Map(nodes), edges: new Map(edges) };
-  });
-}
+export const withoutShapes = memoize((design: Design): Design => {
+  const nodes = [...design.nodes].filter(([, node]) => !isShape(node));
+  if (nodes.length === design.nodes.size) return design;
+  const edges = [...design.edges].filter(([, edge]) => !touchesShape(design, edge));
+  return { ...design, nodes: new Map(nodes), edges: new Map(edges) };
+});
 
 /**
  * Keeps traffic away from shapes: they have no guesses, and their connections are display-only. A shape that got a type

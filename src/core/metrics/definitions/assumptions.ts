@@ -10,6 +10,7 @@ import { recordName } from "#src/core/design/names.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatSetting } from "../text/format-setting.ts";
 import type { Assumption } from "./explanation.ts";
@@ -31,7 +32,7 @@ export function settingAssumptions(
 ): readonly Assumption[] {
   const values = displayedSettings(kind, node.settings, itemById(report?.nodes ?? [], node.id)?.work);
   const preset = presetOf(node, kind);
-  const product = kind.products.find(({ id }) => id === values["productId"]);
+  const product = findById(kind.products, values["productId"]);
   const defaultSource = ({ name, source }: SettingField): string =>
     product !== undefined && (speedSettings.includes(name) || name in product.settings)
       ? `${isGuessed(node, "productId") ? "guessed from the name, " : ""}${product.title}: ${formatSource(product.source)}`

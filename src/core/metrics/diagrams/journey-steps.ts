@@ -3,6 +3,7 @@ import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { ascending, keyBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { withoutScheduledJobs } from "../worst-journey.ts";
 import { type Placement, placeComponents } from "./place-components.ts";
 import { stepNumbersByNode } from "./sequence-steps.ts";
@@ -33,12 +34,8 @@ export interface JourneySteps {
 /** The source counts as a step only if it adds more than this fraction of the latency. */
 const minSourceFraction = 1e-6;
 
-const cache = new WeakMap<JourneyFlowReport, JourneySteps>();
-
 /** Numbers the components that a journey's requests wait for, in call order, with the mean latency that each adds. */
-export function journeySteps(flow: JourneyFlowReport): JourneySteps {
-  const cached = cache.get(flow);
-  if (cached !== undefined) return cached;
+export const journeySteps = memoize((flow: JourneyFlowReport): JourneySteps => {
   const merged = mergeReplicas(flow.steps);
   const isBounded = merged.every(({ latency }) => latency !== null);
   const totalMs = sumBy(merged, ({ latency }) => latency?.addedMs ?? 0);
@@ -62,7 +59,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
     return placement.isSequential ? { ...step, addedMs: null } : { ...step, hiddenMs: ownMs / (visits || 1) };
   });
   steps.sort(ascending(({ label }) => Number(label)));
-  const result: JourneySteps = {
+  return {
     steps,
     meanMs: isBounded ? totalMs : null,
     slowest: steps.reduce<JourneyStep | null>(
@@ -73,9 +70,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
     nodeIds: new Set(flow.nodes.map(ownerId)),
     edgeIds: new Set(flow.edges),
   };
-  cache.set(flow, result);
-  return result;
-}
+});
 
 /** Adds a database's replicas to the database, because they share a card. Sorts the steps by position. */
 function mergeReplicas(steps: readonly FlowStepReport[]): readonly FlowStepReport[] {

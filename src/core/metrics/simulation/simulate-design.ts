@@ -12,7 +12,7 @@ import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
-import { addTo, definedFields } from "#src/core/util/collections.ts";
+import { definedFields, totalsBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 import type { SimulationComparison } from "./simulation-comparison.ts";
@@ -124,11 +124,11 @@ function scenarioStateOf({
  * simulator times the whole call, so the two aren't comparable.
  */
 function withoutFanOutResidence(design: Design, report: AnalysisReport): AnalysisReport {
-  const calls = new Map<string | undefined, number>();
-  for (const { id, callsPerSecond } of report.edges) {
-    const target = design.edges.get(id)?.target;
-    addTo(calls, target, callsPerSecond);
-  }
+  const calls = totalsBy(
+    report.edges,
+    ({ id }) => design.edges.get(id)?.target,
+    ({ callsPerSecond }) => callsPerSecond,
+  );
   const nodes = report.nodes.map((node) =>
     node.arrivalsPerSecond > 1.001 * (calls.get(node.id) ?? Number.POSITIVE_INFINITY)
       ? { ...node, residenceMs: { mean: null, p99: null } }

@@ -7,7 +7,7 @@ import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 
 /** A connection pool for a data store. */
 export interface ConnectionPoolSummary {
@@ -73,7 +73,7 @@ export function summarizeDesignCapacity(
   const skews = caches.flatMap(({ settings }) => (typeof settings["skew"] === "number" ? [settings["skew"]] : []));
   const autoCounts = new Map(report?.nodes.filter((row) => row.autoSized).map(({ id, instances }) => [id, instances]));
   const instancesOf = (group: typeof nodes): number =>
-    sum(group.map(({ node, serving }) => autoCounts.get(node.id) ?? serving?.instances ?? 0));
+    sumBy(group, ({ node, serving }) => autoCounts.get(node.id) ?? serving?.instances ?? 0);
   const reads = (report?.nodes ?? []).flatMap(({ id, cache }) =>
     cache !== undefined && caches.some(({ node }) => node.id === id) ? [cache] : [],
   );

@@ -1,4 +1,5 @@
 import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, rounding } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -66,7 +67,7 @@ export function needsOf(sizer: Sizer, context: RemedyContext, trial: Trial, isSo
     const bound = Math.max(1, maxBlockedGrowth * (trial.minimumUsages().get(key)?.utilization ?? 0));
     const utilization = Math.min(usage.utilization, bound);
     const node = context.node(usage.node);
-    const [fleet, instances] = [context.fleetOf(node), node.serving?.instances ?? 1];
+    const [fleet, instances] = [context.fleetOf(node), instancesOf(node)];
     // Connection usage is already a worst case: it counts every connection that the pools can open.
     const target = sizer.relaxed.get(key) ?? (usage.resource === "connections" ? 1 : sizer.target);
     const isPooled = usage.resource === "pool" && node.expectations.pooling !== undefined;

@@ -13,6 +13,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, Problem } from "#src/core/design/document.ts";
 import { quote } from "#src/core/design/file/validation-error.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import {
   canReplace,
   findProduct,
@@ -61,7 +62,7 @@ const alternatives: Readonly<Record<string, string>> = {
 /** Lists products, their other capacity modes, and then machines. The first is the default. */
 export function swapChoices(design: Design, catalog: Catalog, id: string): readonly SwapChoice[] {
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   if (!node || !kind || kind.check(node.settings).length > 0) return [];
   const names = unique(alternativesOf(node, kind).split(", "));
   const replacements = names.flatMap((name) => {
@@ -121,7 +122,7 @@ function nearbyMachines({ settings }: DesignNode, kind: ComponentKind): readonly
 /** Reads the name or ID of a product, a preset, or a machine, in any letter case, and an optional billing mode. */
 export function resolveSwap(design: Design, catalog: Catalog, id: string, text: string): Result<Replacement, Problem> {
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   const reject = (reason: string): Result<Replacement, Problem> => {
     const examples = swapChoices(design, catalog, id).map(({ to }) => to);
     return fail({

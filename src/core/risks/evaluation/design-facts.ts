@@ -7,6 +7,7 @@ import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
 import {
   containersOf,
   outgoingEdges,
+  type ResolvedDesign,
   type ResolvedEdge,
   type ResolvedNode,
 } from "#src/core/compile/resolve/resolved-design.ts";
@@ -28,7 +29,9 @@ import {
 } from "#src/core/remedies/scalable-nodes.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 
 /** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
@@ -44,6 +47,7 @@ class LazyDesignFacts implements DesignFacts {
   readonly peakFactor: number;
   readonly monthlyCost: number | null;
   readonly analysis: PreparedAnalysis;
+  readonly resolved: ResolvedDesign;
   readonly availabilities: ReadonlyMap<string, number>;
   readonly edgeReports: ReadonlyMap<string, EdgeReport>;
   readonly replicas: ReadonlyMap<string, AnalysisReport["data"]["replicas"][number]>;
@@ -56,6 +60,7 @@ class LazyDesignFacts implements DesignFacts {
   constructor(analysis: PreparedAnalysis, report: AnalysisReport) {
     const { resolved } = analysis.compiled;
     this.analysis = analysis;
+    this.resolved = resolved;
     this.load = report.load;
     this.requirements = resolved.design.requirements;
     this.peakFactor = report.cost.peakFactor;
@@ -75,14 +80,12 @@ class LazyDesignFacts implements DesignFacts {
 
   isSetOnAnyEdge(setting: string): boolean {
     return getOrCreate(this.edgeSettingCache, setting, () =>
-      this.analysis.compiled.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting)),
+      this.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting)),
     );
   }
 
   part(id: string): NodeFacts {
-    const component = this.nodeById.get(id);
-    if (component === undefined) throw new Error(`Unknown component "${id}"`);
-    return component;
+    return required(this.nodeById.get(id), `component "${id}"`);
   }
 
   call(edge: ResolvedEdge): CallFacts {
@@ -133,7 +136,7 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   get primary(): NodeFacts {
-    return this.facts.part(primaryOf(this.facts.analysis.compiled.resolved, this.node).node.id);
+    return this.facts.part(primaryOf(this.facts.resolved, this.node).node.id);
   }
 
   get isHotShard(): boolean {
@@ -185,17 +188,17 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   get callers(): readonly CallFacts[] {
-    this.cachedCallers ??= this.callsOf(this.facts.analysis.compiled.resolved.incoming);
+    this.cachedCallers ??= this.callsOf(this.facts.resolved.incoming);
     return this.cachedCallers;
   }
 
   get callees(): readonly CallFacts[] {
-    this.cachedCallees ??= this.callsOf(this.facts.analysis.compiled.resolved.outgoing);
+    this.cachedCallees ??= this.callsOf(this.facts.resolved.outgoing);
     return this.cachedCallees;
   }
 
   calleesFor(journeyId: string): readonly CallFacts[] {
-    return edgesForJourney(outgoingEdges(this.facts.analysis.compiled.resolved, this.node), journeyId)
+    return edgesForJourney(outgoingEdges(this.facts.resolved, this.node), journeyId)
       .filter((edge) => meanCalls(edge, journeyId) > 0)
       .map((edge) => callFacts(this.facts, edge));
   }
@@ -205,7 +208,7 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   get groups(): NodeFacts["groups"] {
-    const containers = containersOf(this.facts.analysis.compiled.resolved.design.nodes, this.definition);
+    const containers = containersOf(this.facts.resolved.design.nodes, this.definition);
     return containers.map(({ id, name, kind }) => ({
       id,
       name: name ?? id,
@@ -317,15 +320,9 @@ interface VisitsPerRequest {
  * Caches visits per request by node and journey. They're computed without capacity limits, so they don't depend on
  * load.
  */
-const visitsCache = new WeakMap<PreparedAnalysis, readonly ReadonlyMap<number, VisitsPerRequest>[]>();
-
-function visitsPerRequest(analysis: PreparedAnalysis): readonly ReadonlyMap<number, VisitsPerRequest>[] {
-  const cached = visitsCache.get(analysis);
-  if (cached !== undefined) return cached;
+const visitsPerRequest = memoize((analysis: PreparedAnalysis): readonly ReadonlyMap<number, VisitsPerRequest>[] => {
   const { compiled, prepared, loadIndependent } = analysis;
-  const visits: Map<number, VisitsPerRequest>[] = compiled.resolved.nodes.map(
-    () => new Map<number, VisitsPerRequest>(),
-  );
+  const visits = compiled.resolved.nodes.map(() => new Map<number, VisitsPerRequest>());
   compiled.model.routines.forEach((routine, index) => {
     const rate = loadIndependent.ratePerSecond[routine.journey] ?? 0;
     const nodeVisits = visits[routine.node];
@@ -341,9 +338,9 @@ function visitsPerRequest(analysis: PreparedAnalysis): readonly ReadonlyMap<numb
       recordsWritten: recordsWritten + written * (routine.records ?? 1),
     });
   });
-  visitsCache.set(analysis, visits);
+
   return visits;
-}
+});
 
 function visitsOf(facts: LazyDesignFacts, node: number): readonly VisitFacts[] {
   return [...(visitsPerRequest(facts.analysis)[node] ?? [])].flatMap(([index, visits]) => {

@@ -30,7 +30,7 @@ export function findingToRisk(
 ): Risk | null {
   const finding = completeFinding(found, subject);
   const nodes = unique([...(subject === null ? [] : [subject.id]), ...finding.nodes]);
-  const affected = subject ?? itemById(design.nodes, nodes[0] ?? "") ?? null;
+  const affected = subject ?? itemById(design.nodes, nodes[0]) ?? null;
   const use = computeUserImpact(finding.budgetImpact, design, affected);
   const rating = rateFinding(rule.id, finding, nodes, design, use);
   if (rating === null) return null;

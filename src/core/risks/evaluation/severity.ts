@@ -119,7 +119,7 @@ export function rateFinding(
   use: UserImpact,
 ): Rating | null {
   const byImpact = severityOf(use.overall);
-  const component = itemById(design.nodes, nodes[calleeRules.has(rule) ? 1 : 0] ?? "");
+  const component = itemById(design.nodes, nodes[calleeRules.has(rule) ? 1 : 0]);
   const record = component && (itemById(design.nodes, ownerId(component.id)) ?? component).definition;
   if (!overloadRules.has(rule) && !headroomRules.has(rule)) {
     const ceiling = ceilingWithoutSlo(rule, finding, design, record?.guessed !== undefined);

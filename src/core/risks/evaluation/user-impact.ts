@@ -6,9 +6,10 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 
 export interface UserImpact {
   /** Fraction used of the worst-affected error budget or the cost budget. Journeys without an SLO get a default. */
@@ -79,14 +80,11 @@ export function computeUserImpact(
   };
 }
 
-const requestPaths = new WeakMap<DesignFacts, ReadonlySet<NodeFacts>>();
-
 /** Returns the components that some request waits for. */
-export function requestPathOf(design: DesignFacts): ReadonlySet<NodeFacts> {
-  return getOrCreate(requestPaths, design, () =>
+export const requestPathOf = memoize(
+  (design: DesignFacts): ReadonlySet<NodeFacts> =>
     reachableFrom(
       design.journeys.flatMap(({ definition }) => itemById(design.nodes, definition.source) ?? []),
       ({ callees }) => callees.filter(({ callerWaits }) => callerWaits).map(({ to }) => to),
     ),
-  );
-}
+);

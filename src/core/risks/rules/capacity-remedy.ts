@@ -10,16 +10,12 @@ import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { capacityNeed, fixOf } from "#src/core/remedies/remedy-fix.ts";
 import { hotShardAdvice } from "#src/core/remedies/scalable-nodes.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { StructureContext } from "../evaluation/structural-rule.ts";
 
-const contexts = new WeakMap<PreparedAnalysis, RemedyContext>();
-
-function remedyContextOf(analysis: PreparedAnalysis): RemedyContext {
-  return getOrCreate(contexts, analysis, () => new RemedyContext(analysis));
-}
+const remedyContextOf = memoize((analysis: PreparedAnalysis): RemedyContext => new RemedyContext(analysis));
 
 export function spreadKeysFix(analysis: PreparedAnalysis, id: string): Pick<Finding, "fix"> {
   const context = remedyContextOf(analysis);

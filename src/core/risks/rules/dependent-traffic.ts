@@ -1,5 +1,6 @@
 import { requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 
 export const coordinatorKinds: ReadonlySet<string> = new Set([
   "consensus-store",
@@ -33,5 +34,5 @@ export function dependentTraffic(design: DesignFacts, components: ReadonlySet<No
   }
   const perSecond = requestRateOf(design, journeys);
   const total = requestRateOf(design);
-  return { journeys, perSecond, share: total === 0 ? 0 : perSecond / total };
+  return { journeys, perSecond, share: ratioOrZero(perSecond, total) };
 }

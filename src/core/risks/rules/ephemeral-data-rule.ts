@@ -2,8 +2,9 @@ import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /**
@@ -77,18 +78,12 @@ export function cacheOnlyWritesPerSecond({ visits }: NodeFacts, nodes: readonly 
   );
 }
 
-const persistingJourneysCache = new WeakMap<readonly NodeFacts[], ReadonlySet<string>>();
-
 /** Returns the IDs of the journeys that reach a component that can persist their writes. */
-function persistingJourneys(nodes: readonly NodeFacts[]): ReadonlySet<string> {
-  return getOrCreate(
-    persistingJourneysCache,
-    nodes,
-    () =>
-      new Set(
-        nodes
-          .filter(({ role }) => role === "store" || role === "broker" || role === "external")
-          .flatMap(({ visits }) => visits.map(({ journey }) => journey.id)),
-      ),
-  );
-}
+const persistingJourneys = memoize(
+  (nodes: readonly NodeFacts[]): ReadonlySet<string> =>
+    new Set(
+      nodes
+        .filter(({ role }) => role === "store" || role === "broker" || role === "external")
+        .flatMap(({ visits }) => visits.map(({ journey }) => journey.id)),
+    ),
+);

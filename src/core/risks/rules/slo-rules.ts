@@ -75,7 +75,7 @@ export const latencyMissed: StructuralRule = {
             .flatMap(({ node }) => itemById(design.nodes, node) ?? [])
             .filter((node) => node.id === cause || Number(node.settings["latencyMs"]) > ms / 2);
           const isAssumed = actualMs !== null && longest?.what !== "network latency to" && !causes.some(hasSetSpeed);
-          const node = itemById(design.nodes, cause ?? "");
+          const node = itemById(design.nodes, cause);
           const isTail = longest?.what === "processing in" && (journey.latencyMs.mean ?? ms) < ms / 2;
           const basis = isAssumed ? "default service times" : node && defaultBehind(node, actualMs === null, isTail);
           const isMarginal =

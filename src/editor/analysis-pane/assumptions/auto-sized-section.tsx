@@ -3,6 +3,7 @@ import { type AutoSizedComponent, pinInstanceCounts } from "#src/core/assumption
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -60,7 +61,7 @@ function CountRow({ design, component }: { readonly design: Design; readonly com
   const isReadOnly = useIsReadOnly();
   const { key: id, instances, capacityPerInstance } = component;
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   if (node === undefined || kind === undefined) return null;
   const { name = id } = node;
   const pinned = isAutoSized(node, kind) ? null : Number(node.settings?.["instances"] ?? 1);

@@ -6,6 +6,7 @@ import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -93,7 +94,7 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   const isReadOnly = useIsReadOnly();
   if (row.blockedBy !== undefined) return formatNodeUtilization(design, row);
   const node = design.nodes.get(row.id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, row.id);
   const serving = kind?.serving(node?.settings ?? {});
   const instances = row.autoSized ? row.instances : (serving?.instances ?? null);
   if (node === undefined || instances === null || !kind?.form.some((field) => field.name === "instances")) {

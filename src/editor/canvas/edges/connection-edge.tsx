@@ -11,7 +11,8 @@ import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-rout
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
-import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -55,14 +56,10 @@ export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected 
   return <EdgeBody record={data.record} route={route} selected={selected === true} />;
 }, areRenderPropsEqual);
 
-const journeyKeys = new WeakMap<Design["journeys"], string>();
-
 /** Identifies the journeys without their rates, so that typing a rate doesn't render every connection. */
-function journeyKeyOf({ journeys }: Design): string {
-  return getOrCreate(journeyKeys, journeys, () =>
-    JSON.stringify([...journeys.values()].map(({ id, name, route }) => [id, name, route])),
-  );
-}
+const journeyKeyOf = memoize((journeys: Design["journeys"]): string =>
+  JSON.stringify([...journeys.values()].map(({ id, name, route }) => [id, name, route])),
+);
 
 /** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
 function sessionFactsOf(state: SessionState, edge: DesignEdge) {
@@ -78,7 +75,7 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
     targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
     step: stepOfEdges(design, [edge]),
     // The label depends on these.
-    journeys: journeyKeyOf(design),
+    journeys: journeyKeyOf(design.journeys),
     isUnused: isUnusedEdge(design, edge, edgeReport(headline, id)),
     mode,
     condition,

@@ -1,7 +1,7 @@
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 
 /** Maximum number of points in a stroke. */
 const maxPoints = 400;
@@ -43,7 +43,7 @@ function distanceToSegment(point: Position, from: Position, to: Position): numbe
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = dx * dx + dy * dy;
-  const along = length === 0 ? 0 : ((point.x - from.x) * dx + (point.y - from.y) * dy) / length;
+  const along = ratioOrZero((point.x - from.x) * dx + (point.y - from.y) * dy, length);
   const clamped = clamp(along, 0, 1);
   // Avoid `Math.hypot`, which is several times slower.
   return Math.sqrt((point.x - from.x - clamped * dx) ** 2 + (point.y - from.y - clamped * dy) ** 2);

@@ -6,7 +6,7 @@ import type { Annotation, Design, DesignNode } from "#src/core/design/document.t
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
-import { addTo } from "#src/core/util/collections.ts";
+import { totalsBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
 import { readingOrder } from "../keyboard/tab-order.ts";
@@ -27,10 +27,7 @@ export interface OutlineEntry {
  */
 export function listOutlineEntries(whole: Design, boxes: ReadonlyMap<string, Box>): readonly OutlineEntry[] {
   const { design, merged } = collapsedViewOf(withLiveTables(whole, catalog));
-  const childCounts = new Map<string, number>();
-  for (const { parent } of whole.nodes.values()) {
-    if (parent !== undefined) addTo(childCounts, parent, 1);
-  }
+  const childCounts = totalsBy([...whole.nodes.values()], ({ parent }) => parent);
   return readingOrder(design, boxes).flatMap((id): readonly OutlineEntry[] => {
     const [node, edge, item] = [design.nodes.get(id), design.edges.get(id), design.annotations.get(id)];
     if (node !== undefined) return [{ id, description: describeNode(design, node, childCounts.get(id) ?? 0) }];

@@ -1,6 +1,6 @@
 import { type ReactNode, Suspense, useRef } from "react";
 import { createPortal } from "react-dom";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
@@ -109,7 +109,7 @@ function NextNodeSuggestions({ node }: { readonly node: DesignNode }) {
   return likelySuccessorKinds(design, node.id)
     .slice(0, maxSuggestions)
     .map((kind) => {
-      const title = catalog.get(kind)?.title ?? kind;
+      const title = kindTitle(kind);
       return (
         <Button
           key={kind}

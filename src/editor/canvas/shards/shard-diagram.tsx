@@ -3,6 +3,7 @@ import type { CSSProperties, JSX } from "react";
 import { catalog } from "#library/catalog.ts";
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import {
   analyzedLoad,
@@ -40,7 +41,7 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(id));
   const liveReplicas = useUi(playbackSlice, (state) => state.live?.nodes.get(replicaSetId(id)));
   const node = design.nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   const topology = topologyOf(node, kind);
   if (node === undefined || kind === undefined || topology === null) return null;
   const { shards, replicasPerShard } = topology;

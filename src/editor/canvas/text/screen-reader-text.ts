@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import { type CardAppearance, formatCardMetric } from "#src/core/appearance/card-appearance.ts";
 import { describeType } from "#src/core/appearance/node-appearance.ts";
 import { defaultEdgeMode } from "#src/core/compile/resolve/resolve-edges.ts";
@@ -57,7 +57,7 @@ export function describeContainerForScreenReader(
   childCount: number,
   severity: Severity | null,
 ): string {
-  const kind = catalog.get(node.kind)?.title ?? node.kind;
+  const kind = kindTitle(node.kind);
   const summary = `${node.collapsed === true ? "collapsed " : ""}${kind.toLowerCase()} with ${formatQuantity(childCount, "component")}`;
   return [node.name ?? kind, summary, ...riskPhrases(severity)].join(", ");
 }

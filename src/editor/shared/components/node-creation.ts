@@ -1,4 +1,4 @@
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory, kindTitle } from "#library/catalog.ts";
 import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
@@ -39,7 +39,7 @@ export function pendingComponent(tool: Tool): NodeChoice | null {
 export function componentTitle({ kind, preset, product, variant }: NodeChoice): string {
   if (variant !== undefined) return capitalize(variant);
   if (product !== undefined) return product;
-  return preset === undefined ? (catalog.get(kind)?.title ?? kind) : productName(preset);
+  return preset === undefined ? kindTitle(kind) : productName(preset);
 }
 
 const initialShapeSize: Size = { width: 160, height: 96 };

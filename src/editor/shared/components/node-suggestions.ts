@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindTitle } from "#library/catalog.ts";
 import {
   type ComponentChoice,
   type ComponentEntry,
@@ -95,7 +95,7 @@ function defaultSuggestions(
   others: readonly DesignNode[],
 ): readonly NodeSuggestion[] {
   const likelySuccessors = (from === null ? successorsByRole.source : likelySuccessorKinds(design, from)).map((kind) =>
-    newNodeSuggestion({ kind }, catalog.get(kind)?.title ?? kind, ""),
+    newNodeSuggestion({ kind }, kindTitle(kind), ""),
   );
   const near = from === null ? undefined : nearestUncalled(design, from, others);
   return [

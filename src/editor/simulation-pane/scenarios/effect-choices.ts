@@ -6,7 +6,8 @@ import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { definedFields, findById, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { definedFields, findById, unique } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];
@@ -121,16 +122,12 @@ interface EffectTarget {
   readonly name: string;
 }
 
-const zonesByDesign = new WeakMap<Design, readonly string[]>();
-
 /** Lists the zones that the design's zone counts use. */
-export function spreadZonesOf(design: Design): readonly string[] {
-  return getOrCreate(zonesByDesign, design, () => {
-    const hasCount = [...design.nodes.values()].some((node) => zoneCountOf(design, node) !== null);
-    const resolved = hasCount ? resolveZones(design, catalog) : null;
-    return resolved === null ? [] : spreadZones(resolved);
-  });
-}
+export const spreadZonesOf = memoize((design: Design): readonly string[] => {
+  const hasCount = [...design.nodes.values()].some((node) => zoneCountOf(design, node) !== null);
+  const resolved = hasCount ? resolveZones(design, catalog) : null;
+  return resolved === null ? [] : spreadZones(resolved);
+});
 
 /** Returns true if this type of effect can apply to the component or connection. */
 export function appliesTo(design: Design, choice: EffectChoice, id: string): boolean {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { recoveredListStart, type StoredDesign, type StoredVersion } from "#src/core/design/file/stored-design.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 
 /** A record exported by the recovery page. An earlier version has the ID of its design. */
 const rawRecord = v.object({
@@ -33,10 +33,10 @@ export function readRecoveredList(bytes: Uint8Array): readonly StoredDesign[] | 
     const parsed = v.safeParse(rawRecord, item);
     return parsed.success ? [parsed.output] : [];
   });
-  const versions = new Map<string | null, RawRecord[]>();
-  for (const record of records) {
-    if (record.store === "snapshots") appendTo(versions, record.id, record);
-  }
+  const versions = groupBy(
+    records.filter(({ store }) => store === "snapshots"),
+    ({ id }) => id,
+  );
   // Image names are unique, so all designs can share one map.
   const images = new Map(records.flatMap(({ store, name, text }) => (store === "images" ? [[name, text]] : [])));
   const designs = new Map<string, RawRecord>();

@@ -1,12 +1,9 @@
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
 const nonceBytes = 12;
-
-const toBase64Url = (bytes: Uint8Array) =>
-  toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 
 export const randomToken = (bits: 128 | 256): string => toBase64Url(crypto.getRandomValues(new Uint8Array(bits / 8)));
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { catalog } from "#library/catalog.ts";
+import { kindTitle } from "#library/catalog.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
@@ -23,7 +23,7 @@ export function AddComponentButton({ kind }: { readonly kind: string }) {
         addAction?.action.run();
       }}
     >
-      Add {inSentence(catalog.get(kind)?.title ?? kind)}
+      Add {inSentence(kindTitle(kind))}
     </Button>
   );
 }

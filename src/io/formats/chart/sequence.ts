@@ -2,13 +2,13 @@ import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { isAsyncIfDashed } from "#src/core/inference/rules/guess-from-labels.ts";
 import {
-  addTo,
   appendTo,
   definedFields,
   getOrCreate,
   groupBy,
   hasKeys,
   sumBy,
+  totalsBy,
   unique,
 } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -123,8 +123,11 @@ export class Sequence {
     const { exportedOperation } = this;
     const messages = this.#calls.map((call) => this.#toMessage(call));
     this.#chart.sequence = { messages, ...definedFields({ exportedOperation }) };
-    const received = new Map<string, number>();
-    for (const { target, runs, omitsCalls } of messages) addTo(received, target, omitsCalls ? 0 : runs);
+    const received = totalsBy(
+      messages,
+      ({ target }) => target,
+      ({ runs, omitsCalls }) => (omitsCalls ? 0 : runs),
+    );
     const parallelCallers = new Set(messages.flatMap(({ source, parallel }) => (parallel === undefined ? [] : source)));
     for (const ofPair of groupBy(this.#calls, ({ source, target }) => `${source}\n${target}`).values())
       for (const calls of groupBy(ofPair, ({ isAsync }) => isAsync).values()) {

@@ -1,7 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { bottomRightOf, boxBetween, pointBox, segmentsAlong } from "#src/core/design/geometry/box.ts";
-import { addTo, minBy } from "#src/core/util/collections.ts";
+import { addTo, minBy, totalsBy } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Line, LineEnd } from "./drawing.ts";
 import { closestOnSegment, distanceToBorder, distanceToBox, findCheapest, indexByBox } from "./geometry.ts";
@@ -118,8 +118,10 @@ export function attachEnds(
 
 /** Gives an arrow's free or ambiguous end to a nearby shape, preferably one that would otherwise have no connection. */
 function attachLooseEnds(wires: readonly Wire[], visuals: readonly Visual[]): void {
-  const counts = new Map<Visual | undefined, number>();
-  for (const { source, target } of wires) for (const end of [source, target]) addTo(counts, end?.visual, 1);
+  const counts = totalsBy(
+    wires.flatMap(({ source, target }) => [source, target]),
+    (end) => end?.visual,
+  );
   const isCandidate = (one: Visual) =>
     one.role === "component" && (one.label !== "" || one.shape.form === "icon" || one.children.length > 0);
   const findNear = indexByBox(visuals.filter(isCandidate));

@@ -1,18 +1,15 @@
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { ReadError } from "../../import/read-error.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import { nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { type Edit, editAt } from "./patches.ts";
 
-const sizes = new WeakMap<YamlNode, number>();
-
 /** Counts the values in a node, and one more for every 100 characters. */
-export const sizeOf = (node: YamlNode): number =>
-  getOrCreate(
-    sizes,
-    node,
-    () => 1 + (node.text?.length ?? 0) / 100 + sumBy([...(node.items ?? node.fields?.values() ?? [])], sizeOf),
-  );
+export const sizeOf: (node: YamlNode) => number = memoize(
+  (node: YamlNode) =>
+    1 + (node.text?.length ?? 0) / 100 + sumBy([...(node.items ?? node.fields?.values() ?? [])], sizeOf),
+);
 
 /** A manifest during a build. Patches and references can use any name that it has had. */
 export class BuildResource {

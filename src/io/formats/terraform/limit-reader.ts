@@ -1,4 +1,5 @@
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { PatternTable } from "#src/io/import/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
@@ -111,33 +112,27 @@ export class LimitReader {
   }
 }
 
-const indexes = new WeakMap<Resource, ReadonlyMap<string, readonly Attribute[]>>();
-
 /** Returns the attributes by path, including those in name-value blocks and in JSON text. */
-export function attributesOf(resource: Resource): ReadonlyMap<string, readonly Attribute[]> {
-  return getOrCreate(indexes, resource, () => {
-    const { attributes, type } = resource;
-    const pairPath = /^azurerm_\w+_configuration$/.test(type)
-      ? /^(?:name|value)$/
-      : /^(?:setting|parameter|settings\.database_flags)\./;
-    const pairs = attributes.filter(({ path }) => pairPath.test(path));
-    const options = [...groupBy(pairs, ({ path, block }) => path.includes(".") && block).values()].flatMap((block) => {
-      const [names = [], values = []] = ["name", "value"].map((key) => block.filter(({ path }) => path.endsWith(key)));
-      const isHidden = block.some(
-        ({ value, isSensitive }) => isSensitive || value.includes(":application:environment"),
-      );
-      if (isHidden || names.length !== values.length) return [];
-      return values.map((value, index) => ({ ...value, path: names[index]?.value ?? "" }));
-    });
-    const embedded = attributes.flatMap((text) =>
-      /^(?:container_definitions|redrive_policy)$/.test(text.path)
-        ? [...text.value.matchAll(/"(cpu|memory|maxReceiveCount)" ?: *"?(\d+)/g)].map(([, key, value = ""]) => ({
-            ...text,
-            path: `${text.path}.${key}`,
-            value,
-          }))
-        : [],
-    );
-    return groupBy([...attributes, ...options, ...embedded], ({ path }) => path);
+export const attributesOf = memoize((resource: Resource): ReadonlyMap<string, readonly Attribute[]> => {
+  const { attributes, type } = resource;
+  const pairPath = /^azurerm_\w+_configuration$/.test(type)
+    ? /^(?:name|value)$/
+    : /^(?:setting|parameter|settings\.database_flags)\./;
+  const pairs = attributes.filter(({ path }) => pairPath.test(path));
+  const options = [...groupBy(pairs, ({ path, block }) => path.includes(".") && block).values()].flatMap((block) => {
+    const [names = [], values = []] = ["name", "value"].map((key) => block.filter(({ path }) => path.endsWith(key)));
+    const isHidden = block.some(({ value, isSensitive }) => isSensitive || value.includes(":application:environment"));
+    if (isHidden || names.length !== values.length) return [];
+    return values.map((value, index) => ({ ...value, path: names[index]?.value ?? "" }));
   });
-}
+  const embedded = attributes.flatMap((text) =>
+    /^(?:container_definitions|redrive_policy)$/.test(text.path)
+      ? [...text.value.matchAll(/"(cpu|memory|maxReceiveCount)" ?: *"?(\d+)/g)].map(([, key, value = ""]) => ({
+          ...text,
+          path: `${text.path}.${key}`,
+          value,
+        }))
+      : [],
+  );
+  return groupBy([...attributes, ...options, ...embedded], ({ path }) => path);
+});

@@ -1,4 +1,4 @@
-import { catalog } from "#library/catalog.ts";
+import { kindTitle } from "#library/catalog.ts";
 import { isBackingKind } from "#src/core/inference/sketch.ts";
 import { hasTier, isApplication, isBackingService } from "#src/core/inference/tiers.ts";
 import { baseName, tokenize } from "#src/core/inference/tokens.ts";
@@ -71,7 +71,7 @@ export function guessMissingTypes({ active, nodes, calls }: FlowGraph): void {
   for (const [node, kind, reason = ""] of active.map((each) => [each, ...guess(each)] as const)) {
     if (kind === undefined || node.component.kind !== undefined) continue;
     setKind(node, kind, { reason });
-    if (node.name === unlabeledName) node.component.name = `Unlabeled ${inSentence(catalog.get(kind)?.title ?? kind)}`;
+    if (node.name === unlabeledName) node.component.name = `Unlabeled ${inSentence(kindTitle(kind))}`;
   }
 }
 

@@ -1,5 +1,6 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { isSyncReplication } from "#src/core/compile/resolve/batches.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
@@ -90,7 +91,7 @@ function withSynchronousReplicas(
 ): readonly OutageComponent[] {
   const all = [...components];
   for (const { target } of resolved.edges.filter(isSyncReplication)) {
-    const instances = target.serving?.instances ?? 1;
+    const instances = instancesOf(target);
     const own = all[target.index];
     if (target.kind.role !== "replica" || instances === 1 || own === undefined) continue;
     const reliability = target.kind.reliability(target.rawSettings);

@@ -1,6 +1,7 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { recordBytesOf } from "#src/core/component-api/storage-settings.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements, hasWorkingSetInputs } from "#src/core/design/requirements.ts";
@@ -113,7 +114,7 @@ function storedDataOf(
     ownData.replicas * newRecordsPerDay(resolved, rates, solution.load, primary, data.newRecordRatio);
   const storedBytes = ownData.replicas * (ownData.storedBytes ?? data.storedBytes ?? 0);
   const retentionDays = (ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays) || null;
-  const instances = node.serving?.instances ?? 1;
+  const instances = instancesOf(node);
   const growthPerYear = requirements.growthPerYear ?? 0;
   const bytesPerDay = recordBytes === null ? null : recordsPerDay * recordBytes;
   if (recordsPerDay === 0 && storedBytes === 0) return null;

@@ -3,6 +3,7 @@ import { normalize } from "#src/core/compile/resolve/partitions.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveStation } from "#src/core/engine/queueing/solve-station.ts";
@@ -59,8 +60,6 @@ export function shardReports(context: ShardContext, primary: ResolvedNode, shard
   }
   return reports;
 }
-
-const instancesOf = ({ serving }: ResolvedNode): number => serving?.instances ?? 1;
 
 function isSame(first: number | null, second: number | null): boolean {
   return first === null || second === null ? first === second : Math.abs(first - second) <= 1e-9 * first;

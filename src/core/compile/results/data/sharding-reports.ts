@@ -1,5 +1,6 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { mixture } from "#src/core/engine/latency/mixture.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { slowestQuantile } from "#src/core/engine/latency/slowest-quantile.ts";
@@ -32,7 +33,7 @@ export function shardingReports(context: ShardContext, rates: OperationRates): r
   });
   const inStores = nodes.flatMap((node) => {
     const data = node.kind.role === "store" ? node.kind.data(node.rawSettings) : null;
-    if (data === null || data.keyPlacement === null || data.replicas >= (node.serving?.instances ?? 1)) return [];
+    if (data === null || data.keyPlacement === null || data.replicas >= instancesOf(node)) return [];
     if (routed.has(node.index)) return [];
     return reportShardSet(context, rates, { node, targets: [node], placement: data.keyPlacement });
   });
@@ -59,11 +60,7 @@ function reportShardSet(context: ShardContext, rates: OperationRates, shardSet: 
   const hasSingleTarget = targets.length === 1;
   const shardsIn = (target: ResolvedNode): number => {
     const configured = Number(target.settings["shards"] ?? 1);
-    return configured > 1
-      ? configured
-      : hasSingleTarget || target.kind.id === "shard"
-        ? (target.serving?.instances ?? 1)
-        : 1;
+    return configured > 1 ? configured : hasSingleTarget || target.kind.id === "shard" ? instancesOf(target) : 1;
   };
   const shards = sumBy(targets, shardsIn);
   if (shards < 2) return [];

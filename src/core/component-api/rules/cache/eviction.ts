@@ -1,5 +1,6 @@
-import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { type ContentSettings, hitRatioOf } from "../../cached-content.ts";
 import { storedBytes } from "../../memory-layout.ts";
 import { fails, minutesAboveLoad } from "../failure-impact.ts";
@@ -55,10 +56,6 @@ export const evictionRule: FailureRule<SizedCache> = {
 };
 
 /** Memoized because a hit ratio takes milliseconds to compute for millions of keys, and rules run at many loads. */
-const hitRatioCache = new WeakMap<SizedCache, number>();
-
-function achievableHitRatio(settings: SizedCache, replicas: number): number {
-  return getOrCreate(hitRatioCache, settings, () =>
-    hitRatioOf({ ...settings, hitRatio: null, memoryBytes: settings.memoryBytes / replicas }),
-  );
-}
+const achievableHitRatio = memoize((settings: SizedCache, replicas: number): number =>
+  hitRatioOf({ ...settings, hitRatio: null, memoryBytes: settings.memoryBytes / replicas }),
+);

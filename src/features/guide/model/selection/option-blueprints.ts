@@ -30,7 +30,9 @@ export interface OptionBlueprint {
 
 const oneStandby: Settings = { standbys: 1 };
 
-const storeBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+type BlueprintsByOption = Readonly<Record<string, OptionBlueprint>>;
+
+const storeBlueprints: BlueprintsByOption = {
   relational: {
     nodes: [{ kind: "relational-database", preset: "PostgreSQL, 8 vCPU" }],
     settingsByAnswer: { "loss.never": { standbys: 1, replication: "synchronous-standby", commitWaitMs: 1 } },
@@ -71,7 +73,7 @@ const storeBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   warehouse: { nodes: [{ kind: "data-warehouse", preset: "Snowflake, medium warehouse, 10 GB per query" }] },
 };
 
-const storageBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const storageBlueprints: BlueprintsByOption = {
   object: { nodes: [{ kind: "object-storage", preset: "Amazon S3, reads and writes" }] },
   file: { nodes: [{ kind: "file-storage", preset: "Amazon EFS, elastic" }] },
   block: { nodes: [{ kind: "block-storage", preset: "Amazon EBS gp3" }] },
@@ -86,7 +88,7 @@ const cacheBlueprint = (
   settingsByAnswer,
 });
 
-const cacheBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const cacheBlueprints: BlueprintsByOption = {
   "cache-aside": cacheBlueprint("cache-aside"),
   "write-around": cacheBlueprint("write-around"),
   "read-through": cacheBlueprint("read-through"),
@@ -96,7 +98,7 @@ const cacheBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   none: { nodes: [] },
 };
 
-const messagingBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const messagingBlueprints: BlueprintsByOption = {
   queue: {
     nodes: [{ kind: "queue", preset: "RabbitMQ classic queue" }],
     settingsByAnswer: { "needs.retry": { visibilityTimeoutMs: 30_000, maxReceives: 5 } },
@@ -124,7 +126,7 @@ const messagingBlueprints: Readonly<Record<string, OptionBlueprint>> = {
 
 const balancer = { kind: "load-balancer", name: "Load balancer" } as const;
 
-const balancingBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const balancingBlueprints: BlueprintsByOption = {
   "round-robin": { nodes: [balancer], definingSettings: { policy: "round-robin" } },
   weighted: {
     nodes: [
@@ -149,7 +151,7 @@ const router = (partitioning: string): OptionBlueprint => ({
   definingSettings: { partitioning },
 });
 
-const shardingBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const shardingBlueprints: BlueprintsByOption = {
   ring: { nodes: [{ kind: "consistent-hash-ring", name: "Hash ring" }, shards], edges: [[0, 1]] },
   hash: router("hash"),
   range: router("range"),
@@ -173,7 +175,7 @@ const shardingBlueprints: Readonly<Record<string, OptionBlueprint>> = {
 const database = { kind: "relational-database", name: "Primary", preset: "PostgreSQL, 8 vCPU" } as const;
 const replicated = { mode: "replication" } as const;
 
-const replicationBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const replicationBlueprints: BlueprintsByOption = {
   asynchronous: {
     nodes: [database, { kind: "read-replica", name: "Read replica" }],
     edges: [[0, 1, replicated]],
@@ -194,7 +196,7 @@ const secondRegion = { kind: "region", name: "Second region" } as const;
 const remoteReplica = { kind: "read-replica", name: "Data replica", parentIndex: 1 } as const;
 
 /** Disaster recovery options: the standby resources in a second region, from backups only to a full deployment. */
-const recoveryBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const recoveryBlueprints: BlueprintsByOption = {
   backup: {
     nodes: [database, { kind: "object-storage", name: "Backups", preset: "Amazon S3, reads and writes" }],
     edges: [[0, 1, { mode: "asynchronous", condition: "write", calls: 0.01 }]],
@@ -226,14 +228,14 @@ const recoveryBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   },
 };
 
-const layerBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const layerBlueprints: BlueprintsByOption = {
   "layer-7": { nodes: [balancer], definingSettings: { layer: "layer-7" } },
   "layer-4": { nodes: [balancer], definingSettings: { layer: "layer-4" } },
 };
 
 const namedDatabase = (name: string): BlueprintNode => ({ ...database, name });
 
-const lockBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const lockBlueprints: BlueprintsByOption = {
   database: { nodes: [namedDatabase("Database")] },
   memory: { nodes: [{ kind: "lock-service", preset: "Redis lock, one node" }] },
   consensus: { nodes: [{ kind: "lock-service", preset: "ZooKeeper, 5 members" }] },
@@ -241,7 +243,7 @@ const lockBlueprints: Readonly<Record<string, OptionBlueprint>> = {
 
 const service = (name: string): BlueprintNode => ({ kind: "service", name, settings: { instances: 2 } });
 
-const architectureBlueprints: Readonly<Record<string, OptionBlueprint>> = {
+const architectureBlueprints: BlueprintsByOption = {
   monolith: { nodes: [service("Monolith"), namedDatabase("Database")], edges: [[0, 1]] },
   extracted: {
     nodes: [
@@ -274,7 +276,7 @@ const architectureBlueprints: Readonly<Record<string, OptionBlueprint>> = {
 };
 
 /** The nodes and settings for each option, by questionnaire ID and then option ID. */
-export const optionBlueprints: Readonly<Record<string, Readonly<Record<string, OptionBlueprint>>>> = {
+export const optionBlueprints: Readonly<Record<string, BlueprintsByOption>> = {
   store: storeBlueprints,
   storage: storageBlueprints,
   "cache-strategy": cacheBlueprints,
