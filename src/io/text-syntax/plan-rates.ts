@@ -16,6 +16,7 @@ import type { Draft } from "./design-draft.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import type { ParsedNode, ParsedRate, ParsedText, Warn } from "./parsed-text.ts";
 import { resolveNewNode, undecided } from "./plan-node.ts";
+import { isRatePerUnit } from "./read-amounts.ts";
 
 /** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
 export function withScheduledRates(
@@ -42,13 +43,14 @@ export function withScheduledRates(
   });
 }
 
-/** In "500 clinics 2/min each", the rate isn't a capacity: the name implies a client, or no type and a slow sender. */
+/** In "500 clinics 2/min each", the rate isn't a capacity: the name implies a client, or slow or many untyped ones. */
 function withRatePerClient(node: ParsedNode): ParsedNode {
   const [fact, other] = node.facts ?? [];
-  if (other || node.rates || fact?.key !== "capacityPerSecond" || !fact.text.endsWith("each")) return node;
+  if (other || node.rates || !fact || !isRatePerUnit(fact)) return node;
   const sender = { ...omit(node, "facts"), scheduledPerSecond: Number(fact.value) };
   const { kind } = resolveNewNode(omit(sender, "instances"));
-  return kindDirectory.isSource(kind) || (kind === undecided && sender.scheduledPerSecond < 1) ? sender : node;
+  const isSlowOrMany = sender.scheduledPerSecond < 1 || Number(node.instances) >= 100;
+  return kindDirectory.isSource(kind) || (kind === undecided && isSlowOrMany) ? sender : node;
 }
 
 /**

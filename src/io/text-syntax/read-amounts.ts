@@ -15,7 +15,7 @@ import {
   toMs,
   toRatio,
 } from "./facts/value-patterns.ts";
-import type { Amounts, ParsedJourney } from "./parsed-text.ts";
+import type { Amounts, Fact, ParsedJourney } from "./parsed-text.ts";
 import { maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 
@@ -157,7 +157,20 @@ const scheduleSuffix = suffix<Amounts>(
   },
 );
 
-const nodeSuffixes = [scheduleSuffix, ...factSuffixes, ...suffixes, mixSuffix, ...unlabeledFactSuffixes];
+/** Matches "at 2am" and "daily at 02:30", unless the preceding words name another period. */
+const timeOfDaySuffix = suffix<Amounts>(
+  String.raw`(?:(?:daily|nightly|every\s(?:day|night))\s)?at\s\d\d?(?::\d\d|(?::\d\d)?\s?[ap]m)`,
+  (_, before) => (/week|month|year|\wdays?\b/i.test(before) ? null : { scheduledPerSecond: 1 / 86_400 }),
+);
+
+const nodeSuffixes = [
+  scheduleSuffix,
+  timeOfDaySuffix,
+  ...factSuffixes,
+  ...suffixes,
+  mixSuffix,
+  ...unlabeledFactSuffixes,
+];
 
 /**
  * Parses amounts from the end of the text. `rest` is the number of characters before them.
@@ -175,7 +188,20 @@ export function readAmounts(
   // The slash in "4 vCPU/16 GB" separates two facts.
   const separated = text.replace(/\/(?<=(?:cpus?|cores?|[gm]i?b|ram|cus?|\sin|input|tokens)\s?\/)(?=\s?\d)/gi, " ");
   const { values, rest } = readSuffixes(separated, nodeSuffixes, followsName ? "with" : "", subject);
-  return { amounts: values.reduce(mergeAmounts, {}), rest };
+  const amounts = values.reduce(mergeAmounts, {});
+  // In "front desk 120 clinics 30/min each", "each" makes any noun a count.
+  const isEach = amounts.instances === undefined && isRatePerUnit(values[0]?.facts?.[0]);
+  const counted = isEach
+    ? readSuffixes(text.slice(0, rest), [anyCount], followsName ? "with" : "")
+    : { values: [], rest };
+  return { amounts: { ...amounts, ...counted.values[0] }, rest: counted.rest };
+}
+
+const anyCount = countSuffix("[a-z]+s", (instances) => ({ instances }));
+
+/** Matches "30/min each" and "240 x 1/min", which are a server's capacity or a client's traffic. */
+export function isRatePerUnit(fact: Fact | undefined): boolean {
+  return fact?.key === "capacityPerSecond" && /each$|\s[x×*]\s/i.test(fact.text);
 }
 
 type JourneyAmounts = Amounts & Pick<ParsedJourney, "users" | "thinkTimeMs">;

@@ -228,6 +228,10 @@ const compoundSuffixes: readonly Suffix<Settings>[] = [
       outputTokens: number[1]([output]),
     }),
   ),
+  phrase(`(\\d[\\d,]*k?) [x×*] ${rate[0]}(?: each)?`, ([count = "", ...groups]) => ({
+    instances: amountOf(count, ""),
+    capacityPerSecond: rate[1](groups),
+  })),
   phrase("(\\d{1,3})c[ /]?(\\d{1,4})gb?", ([cores, gigabytes]) => ({
     cpusPerInstance: Number(cores),
     ram: Number(gigabytes) * 1e9,
@@ -310,7 +314,7 @@ const anyWord = [...[...phrases, ...words].map(([source]) => source), ...Object.
 
 export const factSuffixes: readonly Suffix<Amounts>[] = [
   ...guarded(
-    `(?:\\d|\\b${number[0]} ).*(?:out|put|tokens|vectors|embeddings|tpm)|\\d(?:c[ /]?| to |[-–])\\d`,
+    `(?:\\d|\\b${number[0]} ).*(?:out|put|tokens|vectors|embeddings|tpm)|\\d(?:c[ /]?| to | [x×*] |[-–])\\d`,
     compoundSuffixes,
   ),
   ...guarded("\\$", priceRows.flatMap(rowSuffixes)),

@@ -46,7 +46,8 @@ export function toMs(digits = "", unit = "ms"): number | null {
  * Parses a number with a unit. If it's ambiguous, picks the most likely value, because the parser can't ask the user.
  */
 export function amountOf(text: string, unit: string): number | null {
-  const read = parseAmount(text, { unit, min: 0 });
+  // A fourth decimal keeps "1.667" from being read as thousands, as "10.000" is.
+  const read = parseAmount(text.replace(/^\d+\.\d\d[1-9](?![\d.,])/, "$&0"), { unit, min: 0 });
   if (read.kind === "value") return read.value;
   return read.kind === "choice" ? (read.values[0] ?? null) : null;
 }
