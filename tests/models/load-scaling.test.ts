@@ -53,6 +53,12 @@ function expectSameResults(slid: AnalysisReport, typed: AnalysisReport) {
 const chain = (rate: number) => sketchFrom(`client ${rate}/s -> lb -> gateway -> service -> database`);
 
 describe("the load slider", () => {
+  it("keeps readable rates that add up to the total", () => {
+    const design = sketchFrom("fans reads 600/s -> api; hooks writes 21/s -> api");
+    const { journeys } = withKeptLoad(design, 1742 / 621);
+    expect([...journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([1683.1, 58.908]);
+  });
+
   it("gives the same counts as a typed rate", () => {
     const slid = slide(chain(1000), 12);
     expect(instancesOf(slid).service).toBe(9);

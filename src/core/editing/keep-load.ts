@@ -23,7 +23,8 @@ function atLoad(design: Design, journey: Journey, load: number): Journey {
   if (!journeyHasTraffic(design, journey)) return journey;
   if (journey.users !== undefined)
     return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
-  const scale = (rate: number): number => roundToDigits(rate * load, 12);
+  // The rates show up in the text. Five digits are readable, and still add up to the total that the user entered.
+  const scale = (rate: number): number => (rate * load < 1e4 ? roundToDigits(rate * load, 5) : Math.round(rate * load));
   const { quota } = journey;
   const range = journey.ranges?.ratePerSecond;
   return {
