@@ -15,6 +15,6 @@ export function journeyScore(text: string, { id, name }: Journey, { answer, path
 
 /** Returns the item with the highest positive score, unless there's a tie. */
 export function clearBest<Item>(items: readonly Item[], score: (item: Item) => number): Item | undefined {
-  const [best, next] = items.toSorted(descending(score));
-  return best && score(best) > (next ? score(next) : 0) ? best : undefined;
+  const [best, next] = items.map((item) => ({ item, points: score(item) })).sort(descending(({ points }) => points));
+  return best && best.points > (next?.points ?? 0) ? best.item : undefined;
 }

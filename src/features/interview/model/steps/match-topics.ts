@@ -96,8 +96,10 @@ function countTerms(terms: string, words: readonly string[]): number {
 export const stemsOf = (text: string): readonly string[] =>
   excluding(tokenize(text.replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, " ")), stopWords).map(stemWord);
 
-export const countSharedStems = (text: string, other: string): number =>
-  stemsOf(text).filter((stem) => stemsOf(other).includes(stem)).length;
+export function countSharedStems(text: string, other: string): number {
+  const known = stemsOf(other);
+  return stemsOf(text).filter((stem) => known.includes(stem)).length;
+}
 
 /** Returns a text's stems, synonym groups, and counted nouns, by which "how many seats" finds "500 seats". */
 function keysOf(text: string): readonly string[] {

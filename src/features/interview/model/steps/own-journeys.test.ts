@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { drawOn } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
 import { promptQuestion } from "../questions/prompt-question.ts";
@@ -174,4 +175,53 @@ test("an availability target goes to the feature that it's about", () => {
   const prompt = bloodBank.replace(/\.$/, ", with 99.95% availability. 90% of orders are urgent.");
   const targets = unansweredJourneys(blank, round, [], prompt).map(({ availabilityTarget }) => availabilityTarget);
   expect(targets).toEqual([0.9995, undefined, undefined]);
+});
+
+const exams =
+  "Design an exam platform. On exam morning 600,000 students sit a paper. Students open exam papers at 2,000 per second, and each student's browser autosaves answers every 20 seconds. Markers submit 300 marks per second. We need 99.99% availability during exams.";
+const examRates = [
+  "Students open exam papers 2000",
+  "Student's browser autosaves answers 30000",
+  "Markers submit marks 300",
+];
+
+test.each([
+  [exams, examRates],
+  ["We have 8.64M daily active users. Users send 40 messages per day.", ["Users send messages 4000"]],
+  ["Design dispatch for 6,000 drivers. Each driver sends 15 updates per minute.", ["Driver sends updates 1500"]],
+  ["We have 6,000 drivers. Each rider sends 15 updates per minute.", ["Read data 100", "Write data 100"]],
+  ["We have 6,000 drivers. Drivers can wait a minute.", ["Read data 100", "Write data 100"]],
+])("one sender's rate is multiplied by the number of those senders: %s", (prompt, rates) => {
+  expect(ratesIn(prompt)).toEqual(rates);
+});
+
+test("the period in which an SLO applies names no feature", () => {
+  const targets = unansweredJourneys(blank, round, [], exams).map(({ availabilityTarget }) => availabilityTarget);
+  expect(targets).toEqual([0.9999, 0.9999, 0.9999]);
+});
+
+test("a listed feature has its own rate, and adds to the prompt's features", () => {
+  const design = withText(blank, "Requirements\n- Students appeal a grade, 70/s");
+  expect(ratesIn(exams, design)).toEqual(["Students appeal a grade 70", ...examRates]);
+});
+
+test("a note that rewords a stored journey doesn't add its traffic again", () => {
+  const stored = withFeatureJourneys(blank, round, [], exams);
+  const design = withText(stored, "Requirements\n- Open a paper\n- Submit marks");
+  expect(names(withFeatureJourneys(design, round, [], exams))).toEqual(names(stored));
+});
+
+const fill = (unit: string, length: number) => unit.repeat(length / unit.length);
+const hostileUnits = ["1", "1,", "1 a ", " ", "each ", "p1", "latency ", "design to ", "9 9% uptime ", "1 daily "];
+
+// The limit is loose, because other tests share the CPU.
+test.each([
+  ...hostileUnits.map((unit) => fill(unit, limits.textFieldLength)),
+  ...hostileUnits.map((unit) => fill(`each ${fill(unit, 240)}. `, limits.textFieldLength)),
+  fill("5 a/s, ", limits.textFieldLength),
+  Array.from({ length: 400 }, (_, index) => `Vans send ${index} x${"y".repeat(index % 13)}/s`).join(". "),
+])("the longest prompt is read without a stall: %#", (prompt) => {
+  const before = performance.now();
+  unansweredJourneys(blank, round, [], prompt);
+  expect(performance.now() - before).toBeLessThan(4000);
 });

@@ -8,7 +8,7 @@ import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { defaultWriteFraction, isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { findById, indexById, sumBy } from "#src/core/util/collections.ts";
+import { findById, indexById, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isIn } from "../evaluation/node-queries.ts";
@@ -17,9 +17,9 @@ import { eventsOf, type InterviewEvent } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
 import { listFeatures, quoteNames } from "./features.ts";
 import { clearBest } from "./match-journey.ts";
-import { countSharedStems } from "./match-topics.ts";
+import { countSharedStems, stemsOf } from "./match-topics.ts";
 import { readEstimates } from "./read-estimates.ts";
-import { listPromptFeatures, readPrompt } from "./read-prompt.ts";
+import { listPromptFeatures, readPrompt, readRate, splitPrompt, withoutRate } from "./read-prompt.ts";
 
 /** The peak rate that's suggested if the notes have none, in req/s. */
 const suggestedRate = 100;
@@ -50,32 +50,55 @@ function guessSender(design: Design, { name = "", source }: Journey): string {
   return clearBest(clientsOf(design), score)?.id ?? source;
 }
 
+const featureId = (text: string): string => `feature-${checksum(text)}`;
+const withoutActor = (text: string): string =>
+  text.replace(/^(?:\S+ ){1,2}(?:can|(?:should|must) be able to) |\.$/gi, "");
+
+/** Returns true if two features share at least half of the shorter one's words. */
+const overlaps = (one: string, other: string): boolean =>
+  2 * countSharedStems(one, other) >= Math.min(stemsOf(one).length, stemsOf(other).length);
+
+/** The notes add to the prompt's features. A note that rewords one replaces it, unless it's a journey already. */
+function mergeFeatures(design: Design, listed: readonly string[], prompted: readonly string[]): readonly string[] {
+  const originals = listed.map((text) =>
+    clearBest(prompted, (other) => (overlaps(text, other) ? countSharedStems(text, other) : 0)),
+  );
+  const kept = listed.map((text, index) => {
+    const original = originals[index];
+    const isStored = (feature: string): boolean => design.journeys.has(featureId(feature));
+    return original && isStored(original) && !isStored(text) ? original : text;
+  });
+  return unique([...kept, ...prompted.filter((text) => !originals.includes(text))]);
+}
+
 /** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
 function featureJourneys(design: Design, round: Round, prompt = ""): readonly Journey[] {
-  const listed = listFeatures(design, round);
-  const features = (listed.length > 0 ? listed : listPromptFeatures(prompt))
+  const clauses = splitPrompt(prompt);
+  const listed = listFeatures(design, round).slice(0, maxFeatures).map(withoutActor);
+  const features = mergeFeatures(design, listed, listPromptFeatures(clauses).slice(0, maxFeatures).map(withoutActor))
     .slice(0, maxFeatures)
-    .map((text) => text.replace(/^(?:\S+ ){1,2}(?:can|(?:should|must) be able to) |\.$/gi, ""))
-    .map((text) => ({ id: `feature-${checksum(text)}`, text }));
+    .map((text) => ({ id: featureId(text), text }));
   const general = generalIds
     .filter((id) => design.journeys.size === 0 || design.journeys.has(id))
     .map((id) => ({ id, text: `${id} data` }));
-  const wanted = (features.length > 0 ? features : general).map(
-    ({ id, text }) => ({ id, asks: capitalize(text).slice(0, limits.labelLength), unit: "per second" }) as const,
-  );
+  const wanted = (features.length > 0 ? features : general).map(({ id, text }) => {
+    const ownRate = readRate(text);
+    const asks = capitalize((ownRate && withoutRate(text)) || text).slice(0, limits.labelLength);
+    return { id, asks, ownRate, unit: "per second" } as const;
+  });
   const rates = readEstimates(design, wanted);
   const names = wanted.map(({ asks }) => asks);
-  return wanted.map(({ id, asks: name }) => {
-    const { facts, totalPerSecond } = readPrompt(prompt, name, names);
+  const { facts, totalPerSecond } = readPrompt(clauses, names);
+  return wanted.map(({ id, asks: name, ownRate }) => {
     const share = totalPerSecond && (totalPerSecond * weightOf(name)) / sumBy(names, weightOf);
     return (
       [...design.journeys.values()].find((journey) => journey.id === id || journey.name === name) ?? {
-        ...facts,
+        ...facts.get(name),
         id,
         name,
         source: clientOf(design).id,
         operation: readVerb.test(name) ? "read" : "write",
-        ratePerSecond: rates.get(id) ?? facts.ratePerSecond ?? share ?? suggestedRate,
+        ratePerSecond: rates.get(id) ?? ownRate ?? facts.get(name)?.ratePerSecond ?? share ?? suggestedRate,
       }
     );
   });

@@ -1,75 +1,133 @@
 import type { Journey } from "#src/core/design/document.ts";
+import { stemWord } from "#src/core/util/search-stems.ts";
 import { toRatio } from "#src/io/text-syntax/facts/value-patterns.ts";
 import { clearBest } from "./match-journey.ts";
 import { countSharedStems } from "./match-topics.ts";
 import { readValue } from "./read-estimates.ts";
 
-/** Matches a count, what it counts, and the period. Prices, sizes, durations, and per-user amounts aren't traffic. */
-const ratePhrase =
-  / ?(?<![$\d.,]|^each (?!of)\D*)(\d[\d,.]*(?:[kmb]\b| thousand| [mb]illion)?)(?! ?(?:[kmgtp]i?b|seconds?|minutes?|hours?)\b)([a-z -]*?)(?: times)?(?:(?:\/| per | every |(?<!\b(?:for|in|within)) an? )((?:\d[\d.]* ?)?(?:s|secs?|seconds?|mins?|minutes?|hours?|days?|months?))|[rqt]ps)\b(?! per | region| zone).*/i;
-/** Matches the 500 in "500 buses each send 2 positions per second" and "500 buses send 2 positions every 10 s". */
-const senderPhrase =
-  /^(?=.*(?:\beach\b|every \d))\D*(\d[\d,.]*(?:[kmb]\b| thousand| [mb]illion)?) (?:(?!every|per )[a-z -])+\d/i;
-const latencyPhrase =
-  /(?:within|under|below|less than|<|(?:latency|\bp\d[\d.]*)\b[^\d.]*|(?<![\d.,])(?=[\d.,]+ ?m?s (?:at )?p\d)) ?(\d[\d.,]* ?(?:m?s|(?:milli)?seconds?|secs?))\b/i;
-const availabilityPhrase = /^(?=.*(?:availab|uptime)).*?\b(9\d(?:\.\d+)?) ?%/i;
+const sequence = (...parts: readonly RegExp[]): RegExp =>
+  new RegExp(parts.map(({ source }) => `(?:${source})`).join(""), "i");
+const either = (...parts: readonly RegExp[]): RegExp => new RegExp(parts.map(({ source }) => source).join("|"), "i");
+
+/** Captures "4,000", "10k", or "2 million", but not a price. */
+const amount = /(?<![$\d.,])(\d[\d,.]*(?:[kmb]\b| thousand| [mb]illion)?)/;
+const notSizeOrDuration = /(?! ?(?:[kmgtp]i?b|ms|seconds?|minutes?|hours?)\b)/;
+/** "Each driver sends 15 updates per minute" isn't the system's rate. */
+const notPerSender = /(?<!^each (?!of)\D*)/;
+const notPerUnit = /\b(?! per | region| zone)/;
+const countedNoun = /([a-z'’ -]*?)(?: times)?/;
+/** "A second" is a period, but "within a second" isn't. */
+const per = /\/| per | every |(?<!\b(?:for|in|within)) an? /;
+const period = /((?:\d[\d.]* ?)?(?:s|secs?|seconds?|mins?|minutes?|hours?|days?|months?))/;
+const perPeriod = either(sequence(per, period), /[rqt]ps/);
+/** Captures a count, what it counts, and the period. It also matches the rest of the clause. */
+const ratePhrase = sequence(/ ?/, notPerSender, amount, notSizeOrDuration, countedNoun, perPeriod, notPerUnit, /.*/);
+
+const hasSenders = /^(?=.*(?:\beach\b|every \d))\D*/;
+const wordsBeforeCount = / (?:(?!every|per )[a-z'’ -])+\d/;
+/** Captures the 500 in "500 buses each send 2 positions per second" and "500 buses send 2 positions every 10 s". */
+const senderPhrase = sequence(hasSenders, amount, wordsBeforeCount);
+/** Captures "10M" and "users" in "10M daily active users". */
+const populationPhrase = sequence(amount, notSizeOrDuration, /(?: (?:\w+ly|active|concurrent))* (\w+)/);
+
+const upperBound = /within|under|below|less than|</;
+const latencyTerm = /(?:latency|\bp\d[\d.]*)\b[^\d.]*/;
+const beforePercentile = /(?<![\d.,])(?=[\d.,]+ ?m?s (?:at )?p\d)/;
+const duration = / ?(\d[\d.,]* ?(?:m?s|(?:milli)?seconds?|secs?))\b/;
+const latencyPhrase = sequence(either(upperBound, latencyTerm, beforePercentile), duration);
+const percentilePhrase = /\bp([5-9]\d(?:\.\d)?)/i;
+const availabilityPhrase = sequence(/^(?=.*(?:availab|uptime)).*?/, /\b(9\d(?:\.\d+)?) ?%/);
+
+/** The system's name isn't a feature, as in "Design a chat app that". */
+const systemName = /^(?:design|build) \D*\b(?:with|that|where|for|to) /i;
+/** Neither "500 requests" nor "during exams" says which feature a clause is about. */
+const genericPhrase = /\d\S* requests|\bduring .*/i;
+const endsWithoutFeature = /(?:^|\b(?:req\w*|queries|calls|ops|handles?|serves?|is|of))$/i;
+
 /** A lower rate, in req/s, is one person's, as in "users send 40 messages per day". */
 const minRate = 0.01;
+/** The patterns backtrack, so a clause that's longer than any real one isn't read. */
+const maxClauseLength = 250;
+/** Each clause is compared with each feature. */
+const maxClauses = 100;
 
-/** The system's name isn't a feature, so "Design a chat app that" is dropped. */
-const clausesOf = (text: string): string[] =>
-  text
-    .split(/[.,;]\s|\n[-*• ]*| and /)
-    .map((clause) => clause.replace(/^(?:design|build) \D*\b(?:with|that|where|for|to) /i, ""));
+interface Clause {
+  readonly text: string;
+  readonly startsSentence: boolean;
+  readonly ratePerSecond: number | undefined;
+}
 
-function readRate(clause: string): number | undefined {
-  const [, count, , period = "s"] = ratePhrase.exec(clause) ?? [];
-  const rate = count && readValue(`${senderPhrase.exec(clause)?.[1] ?? 1} * ${count} / ${period}`, "per second");
+export function readRate(text: string): number | undefined {
+  if (text.length > maxClauseLength) return undefined;
+  const [, count, , unit = "s"] = ratePhrase.exec(text) ?? [];
+  const rate = count && readValue(`${senderPhrase.exec(text)?.[1] ?? 1} * ${count} / ${unit}`, "per second");
   return rate && rate >= minRate ? rate : undefined;
 }
 
-const clausesWithRates = (prompt: string): string[] => clausesOf(prompt).filter(readRate);
+/** Returns the clauses of a prompt. "Each driver reports every 4 seconds" takes the number of drivers from another one. */
+export function splitPrompt(prompt: string): readonly Clause[] {
+  const clauses = prompt
+    .split(/\.\s|\n/)
+    .flatMap((sentence) => sentence.split(/[,;]\s| and /).map((text, index) => ({ text, startsSentence: index === 0 })))
+    .filter(({ text }) => text.length <= maxClauseLength && text.trim())
+    .slice(0, maxClauses);
+  const populations = clauses.flatMap(({ text }) => (readRate(text) ? [] : [populationPhrase.exec(text) ?? []]));
+  return clauses.map(({ text: whole, startsSentence }) => {
+    const text = whole.replace(/^[-*• ]*(?:and )?/, "").replace(systemName, "");
+    const ratePerSecond = readRate(text);
+    if (ratePerSecond || !/\d| every /.test(text)) return { text, startsSentence, ratePerSecond };
+    const action = text.replace(/^(?:each|every|an?|the) /i, "");
+    const sender = stemWord(action.replace(/\W.*/, "").toLowerCase());
+    const count = populations.find(([, , noun]) => noun && stemWord(noun.toLowerCase()) === sender)?.[1];
+    const counted = `Each of ${count} ${action}`;
+    const total = count ? readRate(counted) : undefined;
+    return { text: total ? counted : text, startsSentence, ratePerSecond: total };
+  });
+}
 
-const withoutRate = (clause: string): string =>
-  clause
+export const withoutRate = (text: string): string =>
+  text
     .replace(ratePhrase, "$2")
-    .replace(/^[-*•] |^each of |\d\S* (?:thousand |[mb]illion )?|\beach /gi, "")
+    .replace(/^each of |\d\S* (?:thousand |[mb]illion )?|\beach /gi, "")
+    .replace(/(?: at| about| up to|[\s,:(~–-])+$/i, "")
     .trim();
 
 /** Returns the features that a prompt gives rates for. A single rate of unnamed requests is the total of all features. */
-export function listPromptFeatures(prompt: string): string[] {
-  const features = clausesWithRates(prompt).map(withoutRate);
-  const isTotal =
-    features.length === 1 && /(?:^|\b(?:req\w*|queries|calls|ops|handles?|serves?|is|of))$/i.test(features.join());
-  return isTotal ? [] : features.filter(Boolean);
+export function listPromptFeatures(clauses: readonly Clause[]): string[] {
+  const features = clauses.flatMap(({ text, ratePerSecond }) => (ratePerSecond ? withoutRate(text) : []));
+  return features.length === 1 && endsWithoutFeature.test(features.join()) ? [] : features.filter(Boolean);
 }
 
 interface PromptFacts {
-  readonly facts: Partial<Journey>;
+  readonly facts: ReadonlyMap<string, Partial<Journey>>;
   /** The prompt's only rate, if it's about none of the features. */
   readonly totalPerSecond: number | undefined;
 }
 
-/** Returns a feature's rate and SLOs, as in "Gates scan 4,000 passes per second and open within 300 ms". */
-export function readPrompt(prompt: string, feature: string, features: readonly string[]): PromptFacts {
-  let facts: Partial<Journey> = {};
+function readSlos(text: string): Partial<Journey> {
+  const ms = readValue(latencyPhrase.exec(text)?.[1] ?? "", "ms");
+  const percentile = Number(percentilePhrase.exec(text)?.[1] ?? 99);
+  const availability = availabilityPhrase.exec(text)?.[1];
+  return {
+    ...(ms && { latencyTargets: [{ percentile, ms }] }),
+    ...(availability && { availabilityTarget: toRatio(availability) }),
+  };
+}
+
+/** Returns each feature's rate and SLOs, as in "Gates scan 4,000 passes per second and open within 300 ms". */
+export function readPrompt(clauses: readonly Clause[], features: readonly string[]): PromptFacts {
+  const facts = new Map<string, Partial<Journey>>();
+  const hasOneRate = clauses.filter(({ ratePerSecond }) => ratePerSecond).length === 1;
   let totalPerSecond: number | undefined;
-  for (const sentence of prompt.split(/\.\s|\n/)) {
+  let subject: string | undefined;
+  for (const { text, startsSentence, ratePerSecond } of clauses) {
+    const named = clearBest(features, (name) => countSharedStems(name, text.replace(genericPhrase, "")));
     // A clause that names no feature is about the previous one. An SLO that follows none applies to all.
-    let subject: string | undefined;
-    for (const clause of clausesOf(sentence)) {
-      const named = clearBest(features, (name) => countSharedStems(name, clause.replace(/\d\S* requests/i, "")));
-      subject = named ?? subject;
-      const ratePerSecond = readRate(clause);
-      if (ratePerSecond && named === feature) facts = { ratePerSecond, ...facts };
-      if (ratePerSecond && !named && clausesWithRates(prompt).length === 1) totalPerSecond = ratePerSecond;
-      if ((subject ?? feature) !== feature) continue;
-      const ms = readValue(latencyPhrase.exec(clause)?.[1] ?? "", "ms");
-      const percentile = Number(/\bp([5-9]\d(?:\.\d)?)/i.exec(clause)?.[1] ?? 99);
-      const availability = availabilityPhrase.exec(clause)?.[1];
-      if (ms) facts = { ...facts, latencyTargets: [{ percentile, ms }] };
-      if (availability) facts = { ...facts, availabilityTarget: toRatio(availability) };
-    }
+    subject = named ?? (startsSentence ? undefined : subject);
+    if (ratePerSecond && named) facts.set(named, { ratePerSecond, ...facts.get(named) });
+    if (ratePerSecond && !named && hasOneRate) totalPerSecond = ratePerSecond;
+    const slos = readSlos(text);
+    for (const feature of subject ? [subject] : features) facts.set(feature, { ...facts.get(feature), ...slos });
   }
   return { facts, totalPerSecond };
 }

@@ -101,7 +101,7 @@ function JourneyQuestion({
       </Bubble>
       <TextField
         label="Peak requests per second"
-        hint="Replace this guess with your estimate, such as 2M/day * 3."
+        hint="To change it, enter a rate or a calculation, such as 2M/day * 3."
         value={rateText}
         error={ratePerSecond ? undefined : "Enter a rate, such as 500 or 2M/day * 3."}
         onCommit={setRateText}
