@@ -2,7 +2,6 @@ import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { listPaths, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { eventsOf } from "#src/features/interview/model/round/events.ts";
-import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { pendingDisclosures } from "#src/features/interview/model/steps/disclosures.ts";
 import { type AutomatedInterviewer, startAutomatedInterviewer } from "./automated-interviewer.ts";
 import { startCanvasSync } from "./canvas-sync.ts";
@@ -58,7 +57,7 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
   const guardedLog = { ...log, add };
   const stopCanvasSync = startCanvasSync(session, guardedLog, evaluator);
   const interviewer = startAutomatedInterviewer(session, guardedLog, engine, evaluator);
-  cleanups.push(stopCanvasSync, interviewer.close, ...watchRecovery(session, guardedLog, evaluator, recorder.flush));
+  cleanups.push(stopCanvasSync, interviewer.close, watchRecovery(session, guardedLog, evaluator, recorder.flush));
 
   return {
     log: guardedLog,
@@ -73,29 +72,18 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
   };
 }
 
-/** Records when the design first survives a curveball. Returns cleanup functions. */
-function watchRecovery(
-  session: Session,
-  log: InterviewLog,
-  evaluator: LiveEvaluator,
-  flush: () => void,
-): (() => void)[] {
-  return [
-    log.store.subscribe(({ round }, before) => {
-      const id = findActiveCurveball(round)?.curveball.id;
-      if (id !== undefined && id !== findActiveCurveball(before.round)?.curveball.id) evaluator.refresh();
-    }),
-    evaluator.store.subscribe(({ evaluation, isFresh }) => {
-      const { recording, round } = log.store.getState();
-      // The curveball can end while the repair is being checked.
-      const thrown = evaluation?.curveball?.holds && round.curveballs.get(evaluation.curveball.id);
-      if (!isFresh || !thrown || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
-      if (!canWrite(session) || listPaths(recording, session.store.getState().design, round).some(needsConfirmation))
-        return;
-      flush();
-      const edits = eventsOf(log.store.getState().recording.events, "design");
-      const sinceMs = edits.findLast(({ cause }) => cause === undefined)?.atMs ?? 0;
-      log.add({ type: "recovered", ball: thrown.curveball.id, sinceMs: Math.max(sinceMs, thrown.atMs) });
-    }),
-  ];
+/** Records when the design first survives a curveball. Returns a cleanup function. */
+function watchRecovery(session: Session, log: InterviewLog, evaluator: LiveEvaluator, flush: () => void): () => void {
+  return evaluator.store.subscribe(({ evaluation, isFresh }) => {
+    const { recording, round } = log.store.getState();
+    // The curveball can end while the repair is being checked.
+    const thrown = evaluation?.curveball?.holds && round.curveballs.get(evaluation.curveball.id);
+    if (!isFresh || !thrown || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
+    if (!canWrite(session) || listPaths(recording, session.store.getState().design, round).some(needsConfirmation))
+      return;
+    flush();
+    const edits = eventsOf(log.store.getState().recording.events, "design");
+    const sinceMs = edits.findLast(({ cause }) => cause === undefined)?.atMs ?? 0;
+    log.add({ type: "recovered", ball: thrown.curveball.id, sinceMs: Math.max(sinceMs, thrown.atMs) });
+  });
 }

@@ -81,7 +81,7 @@ export function startLiveEvaluator(
   };
 }
 
-/** Evaluates an interview's design and active curveball, also whenever a route or role is confirmed. */
+/** Evaluates an interview's design and active curveball, also when one starts or a route or role is confirmed. */
 export function startInterviewEvaluator(session: Session, log: InterviewLog, engine: InterviewEngine): LiveEvaluator {
   const evaluator = startLiveEvaluator(session, engine, (design) => {
     const { recording, round } = log.store.getState();
@@ -93,9 +93,11 @@ export function startInterviewEvaluator(session: Session, log: InterviewLog, eng
       activeCurveball: thrown === null ? undefined : { ...thrown, spec: currentSpec(spec, round) },
     };
   });
-  const unsubscribe = log.store.subscribe(({ recording }, before) => {
-    if (recording !== before.recording && countConfirmations(recording) !== countConfirmations(before.recording))
-      evaluator.refresh();
+  const unsubscribe = log.store.subscribe(({ recording, round }, before) => {
+    if (recording === before.recording) return;
+    const id = findActiveCurveball(round)?.curveball.id;
+    const hasStarted = id !== undefined && id !== findActiveCurveball(before.round)?.curveball.id;
+    if (hasStarted || countConfirmations(recording) !== countConfirmations(before.recording)) evaluator.refresh();
   });
   function close(): void {
     unsubscribe();

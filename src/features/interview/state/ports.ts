@@ -96,8 +96,8 @@ export interface Relay {
 export interface PeerStatus {
   /** The peer's member ID. The host's peer is the candidate, and everyone else's peer is the host. */
   readonly peerId: string | null;
-  /** True from when the host admits the candidate until the candidate's interview has loaded and connected. */
-  readonly isJoining?: boolean;
+  /** True from when the host admits the candidate until the candidate's interview connects or times out. */
+  readonly isJoining: boolean;
   /** The number of co-interviewers connected to the host. */
   readonly coInterviewerCount: number;
   /** `taken` means that another browser has joined as the candidate. `unreadable` means that a message was invalid. */

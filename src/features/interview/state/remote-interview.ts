@@ -43,7 +43,7 @@ export interface RemoteInterview {
 /** An interview still reconnects to its room during the first hour after it ends. */
 const rejoinWindowMs = 3_600_000;
 
-const noPeers: PeerStatus = { peerId: null, coInterviewerCount: 0, error: null };
+const noPeers: PeerStatus = { peerId: null, isJoining: false, coInterviewerCount: 0, error: null };
 
 interface RemoteInterviewOptions {
   readonly relay: Relay;

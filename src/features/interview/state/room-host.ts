@@ -10,6 +10,9 @@ import type { InterviewLog } from "./interview-log.ts";
 import { createLogSync, type Peer } from "./log-sync.ts";
 import type { RoomEndpoint, RoomEndpointOptions } from "./ports.ts";
 
+/** An admitted candidate reconnects as a new member, so only a timeout shows that they left instead. */
+const joinTimeoutMs = 20_000;
+
 /**
  * Hosts an interview room: admits one candidate and any co-interviewers, and forwards the events that each is allowed
  * to see.
@@ -25,6 +28,7 @@ export function hostRoom(
   const { channel, peers, stops, ...sync } = createLogSync(room, log, isWithheld);
   const state = log.store.getState;
   const lastSentQuestion = new WeakMap<Peer, object>();
+  let joinTimer: ReturnType<typeof setTimeout> | undefined;
   const findCandidatePeer = () => [...peers.values()].find(({ isInner }) => !isInner);
   const reportPeers = () =>
     report({
@@ -59,6 +63,8 @@ export function hostRoom(
       return { type: "taken" };
     updateMembership({ token });
     report({ isJoining: true });
+    clearTimeout(joinTimer);
+    joinTimer = setTimeout(() => report({ isJoining: false }), joinTimeoutMs);
     const people = recording.people.map((person) =>
       person.id === candidate && name !== "" ? { ...person, name } : person,
     );
@@ -107,6 +113,7 @@ export function hostRoom(
   }
 
   stops.push(
+    () => clearTimeout(joinTimer),
     channel.listen(handleMessage),
     room.onState(reportPeers),
     log.store.subscribe(({ recording }, before) => recording !== before.recording && syncPeers()),

@@ -22,7 +22,7 @@ async function prepare(questionId: string, text: string, id: string, ...extra: C
   };
   const event = eventsFor(request).find(({ curveball }) => curveball.id === id) ?? expect.unreachable();
   const after = (edit: string) => recoveryOf(request, event, drawOn(request.design, edit));
-  return { recording, event, after, result: recoveryOf(request, event) };
+  return { recording, request, event, after, result: recoveryOf(request, event) };
 }
 
 const feed = `Readers -> Load balancer -> API gateway -> Feed service -> Feed cache, Posts DB
@@ -84,4 +84,22 @@ test("a database shows the load that a cache outage adds, even if it has headroo
   const text = "Browsers -> load balancer -> API -> Cache, Cassandra x60";
   const { result } = await prepare("url-shortener", text, outage.id, outage);
   expect(result.marks).toContainEqual(expect.objectContaining({ node: "cassandra", role: null }));
+});
+
+test("a surge shows its load on the components of every journey", async () => {
+  const surge = genericFailure("surge", { type: "traffic", amount: 3 }, "");
+  const { result } = await prepare("food-delivery", delivery, surge.id, surge);
+  expect(result.marks?.map(({ node }) => node)).toEqual(expect.arrayContaining(["order-service", "location-service"]));
+});
+
+test.each([
+  ["API -> Cache, Postgres", false],
+  ["API -> Cache\nAPI -> Postgres: always", false],
+  ["API -> Cache, Cassandra x60", true],
+])("a new database repairs a cache outage only if it can serve the reads: %s", async (text, holds) => {
+  const outage = genericFailure("cache", { type: "down", parts: ["cache"] }, "");
+  const { event, request } = await prepare("url-shortener", `Browsers -> lb -> API\n${text}`, outage.id, outage);
+  const among = event.curveball.among?.filter((id) => !["postgres", "cassandra"].includes(id));
+  const result = recoveryOf(request, { ...event, curveball: { ...event.curveball, among } });
+  expect([result.holds, result.found.includes("is overloaded")]).toEqual([holds, !holds]);
 });

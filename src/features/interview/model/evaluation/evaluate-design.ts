@@ -37,7 +37,7 @@ export function evaluateDesign(request: EvaluationRequest): Evaluation {
   return {
     ...readingOf(analyzed),
     sizedDesign: analyzed?.sketch ? sizedForCanvas(request, analyzed.design) : undefined,
-    headline: evaluationHeadline(analyzed),
+    headline: request.design.edges.size === 0 ? "Nothing is connected yet." : evaluationHeadline(analyzed),
     conditions: (skipsCommonConditions === true ? question.expects : conditionsOf(question, spec, analyzed)).map(
       (condition) => ({
         ...condition,

@@ -65,7 +65,7 @@ const sectionTitles = ["Deep dives", "Failures", "Diagram", "Scope"] as const;
 
 interface Section {
   readonly title: (typeof sectionTitles)[number];
-  /** Example: "4 of 6 passed". Undecided items are in neither number. */
+  /** Example: "4 of 6 passed, 1 not assessed". */
   readonly tally: string;
   readonly items: readonly ReviewItem[];
 }
@@ -80,7 +80,9 @@ export function listSections(all: readonly ReviewItem[]): readonly Section[] {
   return sectionTitles.flatMap((title) => {
     const items = mergeByCause(all.filter((item) => item.kind !== "hints" && sectionOf(item) === title));
     const { met, missed } = countResults(items);
-    const tally = met + missed === 0 ? "Not assessed" : `${met} of ${met + missed} passed`;
+    const undecided = items.filter(({ isMet }) => isMet === null).length;
+    const rest = undecided > 0 ? `, ${undecided} not assessed` : "";
+    const tally = met + missed === 0 ? "Not assessed" : `${met} of ${met + missed} passed${rest}`;
     return items.length === 0 ? [] : { title, items, tally: title === "Scope" ? "Feedback only" : tally };
   });
 }

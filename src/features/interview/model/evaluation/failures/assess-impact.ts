@@ -74,7 +74,10 @@ export function assessImpact(
   const { journey } = path;
   const standbys = effects.map((effect) => {
     const id = findStandby(before, path, effect, curveball);
-    return effects.some((other) => other !== effect && other.target === id) ? undefined : id;
+    // The store behind a cache gets all of its reads, so the outage must be analyzed.
+    const isOrigin =
+      id && isOutage(effect) && isIn(design, id, "store") && isOptionalCache(before, path, effect.target ?? "");
+    return isOrigin || effects.some((other) => other !== effect && other.target === id) ? undefined : id;
   });
   const uncovered = effects.filter((_, index) => standbys[index] === undefined);
   // A read has no reason to wait for the event that it publishes.
@@ -103,25 +106,28 @@ export function assessImpact(
   const isBusier = ({ id, demandUtilization }: NodeReport): boolean =>
     demandUtilization > 1.05 * (itemById(before.report.nodes, id)?.demandUtilization ?? 0);
   const running = after.nodes.filter(({ id }) => used.includes(ownerId(id)) && !down.includes(id));
-  const loaded = running.filter(isBusier);
+  const standby = standbys.find(Boolean);
+  // An overloaded component can't take over from another one.
+  const failsAsStandby = (node: NodeReport): boolean =>
+    node.id === standby && !targetsOf(effects).includes(standby) && isOverloaded(node);
+  const loaded = running.filter((node) => isBusier(node) || failsAsStandby(node));
   const overloaded = loaded.filter(isOverloaded);
   const blocking = overloaded.filter(({ id }) => required.has(ownerId(id)));
   const busiest = maxBy(blocking.length > 0 ? blocking : loaded, (node) => node.demandUtilization);
   const bottleneck = blocking.length > 0 ? busiest : undefined;
-  const standby = standbys.find(Boolean);
   const situation = { ...failure, before, path, was, now, standby, down, overloaded, bottleneck, required };
   const verdict =
     findErrors(situation) ?? findSlowdown(situation) ?? findStall(situation) ?? explainSurvival(situation);
   const marks = [
     // A component without a mark would keep showing its normal load. A later mark replaces an earlier one.
-    ...loaded.flatMap((node) =>
-      targetsOf(effects).includes(ownerId(node.id)) ? [] : { ...markLoad(node), role: null },
-    ),
+    ...after.nodes
+      .filter(isBusier)
+      .flatMap((node) => (targetsOf(effects).includes(ownerId(node.id)) ? [] : { ...markLoad(node), role: null })),
     ...loaded.filter((node) => node.demandUtilization > utilizationTarget).map(markLoad),
     ...path.nodes
       .slice(0, 1)
       .map((id) => mark(id, journeyLabels[verdict.impact], verdict.impact === "nothing" ? "changed" : "affected")),
-    ...(standby ? [mark(standby, "Failover", "changed")] : []),
+    ...(standby && verdict.holds ? [mark(standby, "Failover", "changed")] : []),
   ];
   const scaling =
     overloaded.length > 0 && down.length === 0

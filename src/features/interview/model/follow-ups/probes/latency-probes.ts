@@ -58,7 +58,7 @@ export const backlogDrainProbe: Probe = {
         about: [id],
         weight: 0.3 + drainMs / 600_000,
         answer: { type: "number", value: drainMs, unit: "ms", factor: toleranceFactor },
-        worked: `The backlog grows to ${formatCount(backlog.outageMinute.backlog)} messages in that minute. New messages keep arriving, so ${name} can only use its spare capacity to drain it.`,
+        worked: `The backlog grows to ${formatCount(backlog.outageMinute.backlog)} messages in that minute. New messages keep arriving, so ${name} drains it with only its spare capacity, in ${formatDurationMs(drainMs)}.`,
         shows: [id, ...backlog.brokers],
       };
     }),
