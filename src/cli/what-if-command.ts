@@ -12,6 +12,7 @@ import {
   formatOutageName,
   formatWhatIfHeadline,
   likelyOutages,
+  outageLevelOf,
   scenarioResults,
 } from "#src/core/what-if/format-what-if.ts";
 import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
@@ -73,7 +74,7 @@ function formatSummary(design: Design, result: WhatIf): string {
   const { singlePoints, managedServices } = result;
   const nameLine = (title: string, ids: readonly string[]): Blocks =>
     text(ids.length === 0 ? "" : `${title}: ${nodeNames(design, ids).join(", ")}`);
-  const harmful = outages.filter(({ verdict, loss }) => verdict !== "fine" || loss.withoutZones?.length);
+  const harmful = outages.filter((each) => outageLevelOf(each) !== "fine" || each.loss.withoutZones?.length);
   return writeText([
     ...text(formatSubject(design, result.load)),
     ...text(`${formatWhatIfHeadline(result)}.`),

@@ -131,7 +131,7 @@ export function assessOutage(
       ...noImpact(outage),
       ...(lasting === null
         ? { fullestNext: busiestAtBaseline(baseline, outage, "affected") }
-        : { ...computeLoadImpact(baseline, lasting), ...computeCallImpact(baseline, lasting) }),
+        : { ...computeLoadImpact(baseline, lasting, backlogs), ...computeCallImpact(baseline, lasting) }),
       backlogs,
       failedPerSecond: totalFailedPerSecond(affected),
       journeys: affected,

@@ -13,10 +13,13 @@ export function hasStalls(journeys: readonly JourneyConsequence[]): boolean {
 }
 
 /** Explains why more requests stall than a timed answer counts as failed. */
-export function describeStall(design: Design, { journeys, saturated }: Consequence): readonly string[] {
-  const queues = saturated
-    .filter(({ growthPerSecond, isDropped }) => growthPerSecond > 0 && !isDropped)
-    .map(({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond)} at ${nodeName(design, node)}`);
+export function describeStall(design: Design, { journeys, saturated, backlogs }: Consequence): readonly string[] {
+  const growing = saturated.filter(({ growthPerSecond, isDropped }) => growthPerSecond > 0 && !isDropped);
+  // A consumer has its own sentence, and is the cause only if nothing else is.
+  const servers = growing.filter(({ node }) => !backlogs.some((backlog) => backlog.node === node));
+  const queues = (servers.length > 0 ? servers : growing).map(
+    ({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond)} at ${nodeName(design, node)}`,
+  );
   if (!hasStalls(journeys) || queues.length === 0) return [];
   return [
     `Requests stall because the backlog grows by ${formatNameList(queues)}. If a full queue drops requests, only that excess fails, and the rest succeed late.`,
@@ -58,7 +61,9 @@ export function describeTransition(design: Design, consequence: Consequence): re
   const sentences = (brief.phases ?? [brief]).map((phase, index, { length }) => {
     const time = formatDurationMs(phase.lastsMs);
     const first = transition ? `first ${time}` : length === 1 ? `${time} failover` : `first ${time} of failover`;
-    const impacts = joinWithAnd(phase.journeys.map((each) => describeJourneyImpact(design, each)));
+    const impacts = joinWithAnd(
+      phase.journeys.map((each) => describeJourneyImpact(design, { ...each, missedTargets: [] })),
+    );
     return `During the ${index === 0 ? first : `next ${time}`}, ${impacts}.`;
   });
   if (transition !== undefined) {

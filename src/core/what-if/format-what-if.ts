@@ -292,7 +292,7 @@ export function describeBacklogs(design: Design, { backlogs, loss, aftermath }: 
       senders === undefined ? " and are dropped" : `, so their producers ${senders === "wait" ? "block" : "fail"}`;
     const overflowText =
       lostMessages === 0 ? "" : `. Another ${formatCount(lostMessages)} messages don't fit${overflowResult}`;
-    return `The backlog for ${name} reaches ${formatCount(messages)} messages after ${formatDurationMs(loss.repairMs)}${drained}${overflowText}.`;
+    return `The backlog for ${name} reaches ${formatCount(Math.ceil(messages))} messages after ${formatDurationMs(loss.repairMs)}${drained}${overflowText}.`;
   });
 }
 

@@ -18,6 +18,7 @@ const gainOf = ({ utilizationAfter, utilizationBefore }: LoadedNode): number => 
 export function computeLoadImpact(
   baseline: Baseline,
   { variant, saturated }: SettledCascade,
+  backlogs: Consequence["backlogs"],
 ): Pick<Consequence, "saturated" | "moreLoaded" | "fullestNext"> {
   const loads = variant
     .loads()
@@ -37,7 +38,7 @@ export function computeLoadImpact(
       utilizationAfter: after.demandUtilization,
     };
   });
-  const next = loads.find(({ id }) => !saturated.some(({ node }) => node === id));
+  const next = loads.find(({ id }) => ![...saturated, ...backlogs].some(({ node }) => node === id));
   return {
     saturated,
     moreLoaded: changes

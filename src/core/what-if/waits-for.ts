@@ -1,4 +1,5 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
@@ -9,11 +10,15 @@ export function waitsFor(analysis: PreparedAnalysis, journeys: readonly string[]
   return reaches(analysis, starts, id);
 }
 
-/** The same for the requests that a node handles. A node waits for itself. */
+/** The same for the requests and messages that a node handles. A node waits for itself. */
 export function nodeWaitsFor(analysis: PreparedAnalysis, caller: string, id: string): boolean {
-  const { routines, nodeIds } = analysis.compiled.model;
+  const { routines, calls, nodeIds } = analysis.compiled.model;
   const starts = routines.flatMap(({ node }, index) => (nodeIds[node] === caller ? index : []));
-  return reaches(analysis, starts, id);
+  // A consumer acknowledges its messages only after their batch is written.
+  const flushes = calls.flatMap(({ routine }, call) =>
+    starts.includes(routine) ? flushesOf(analysis.compiled, call) : [],
+  );
+  return reaches(analysis, [...starts, ...flushes.flatMap(({ call }) => calls[call]?.routine ?? [])], id);
 }
 
 function reaches({ compiled, prepared }: PreparedAnalysis, starts: readonly number[], id: string): boolean {

@@ -12,7 +12,7 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { descending, idsOf, isSubset, joinNonEmpty, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
+import { formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -96,7 +96,7 @@ export function* timedFixes(
     return trial;
   }
 
-  if (!isHarmed(original)) return { fixes: [], notes: describeNextLimit(effects, original, false) };
+  if (!isHarmed(original)) return { fixes: [], notes: describeNextLimit(effects, original, original) };
   let best: Trial = { ...original, fixes: [] };
   const keepIfBetter = (trial: Trial | null): void => {
     if (trial !== null && improves(base, best, trial)) best = trial;
@@ -128,7 +128,7 @@ export function* timedFixes(
       fixes: [],
       notes: [
         explainNoFix(original, effects),
-        ...(overloadedBy(original).length > 0 ? describeNextLimit(effects, original, true) : []),
+        ...(overloadedBy(original).length > 0 ? describeNextLimit(effects, original, sized) : []),
       ],
     };
   const monthly = (best.normal.cost().monthlyTotal ?? 0) - (original.normal.cost().monthlyTotal ?? 0);
@@ -145,7 +145,7 @@ export function* timedFixes(
   return {
     fixes: priced.map(({ node, title, detail, edit }) => ({ node, title, detail, edit })),
     fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
-    notes: [...describeNextLimit(effects, best, isHarmed(best), " after the fixes"), ...total],
+    notes: [...describeNextLimit(effects, best, sized, " after the fixes"), ...total],
   };
 }
 
@@ -301,10 +301,11 @@ function explainNoFix(result: TimedResult, effects: readonly ScenarioEffect[]): 
 /** A component with more headroom than this isn't worth naming as a limit. */
 const minLimitUtilization = 0.5;
 
+/** @param sized the result with every capacity fix, even those that are left out because they change little */
 function describeNextLimit(
   effects: readonly ScenarioEffect[],
   result: TimedResult,
-  isHarmed: boolean,
+  sized: TimedResult,
   when = "",
 ): readonly string[] {
   const { normal, impact, failovers } = result;
@@ -315,9 +316,10 @@ function describeNextLimit(
     `Next limit${when}: ${nodeName(normal.design, id)} ${text}`,
   ];
   const reaches = ({ demandUtilization }: NodeLoad): string =>
-    `reaches ${formatPercent(demandUtilization, { digits: 2 })} utilization.`;
-  if (overloaded && isSlowed(effects, overloaded.id)) return limit(overloaded.id, reaches(overloaded));
-  if (isHarmed && overloaded)
+    `reaches ${formatUtilization(demandUtilization)} utilization.`;
+  if (overloaded && (isSlowed(effects, overloaded.id) || !itemById(overloadedBy(sized), overloaded.id)))
+    return limit(overloaded.id, reaches(overloaded));
+  if (overloaded)
     return limit(
       overloaded.id,
       `${reaches(overloaded)} ${explainLimit(normal.compiled, overloaded.id, overloaded.exceedsRateLimit ? "rate-limit" : "capacity")}`,

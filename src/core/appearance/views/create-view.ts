@@ -69,7 +69,7 @@ export function questionSubject(design: Design, scenario: Scenario): ViewSubject
     ({ target = "" }) => design.edges.get(target)?.target ?? design.nodes.get(target)?.id ?? [],
   );
   return {
-    name: targets.length > 0 ? `Callers of ${selectionSubject(design, unique(targets)).name}` : "Affected components",
+    name: targets.length > 0 ? `Callers of ${selectionSubject(design, unique(targets)).name}` : "Impact",
     members: members.length > 0 ? unique(members) : all,
     scenario: scenario.id,
   };

@@ -13,6 +13,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
+import { hasStalls } from "#src/core/what-if/describe-journey-impact.ts";
 import { describeLoadImpact, describeZoneLosses, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
@@ -95,7 +96,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     ...(!isFailing && { maxSeverity: "medium" }),
     evidence: { failedPerSecond },
     impact: [
-      `If ${nameOf(loss.target)} fails, ${isFailing ? `${formatPercent(roundToDigits(fraction, 2), { digits: 2 })} of requests fail` : `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`}.`,
+      `If ${nameOf(loss.target)} fails, ${isFailing ? `${formatPercent(roundToDigits(fraction, 2), { digits: 2 })} of requests fail${hasStalls(journeys) ? " or stall" : ""}` : `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`}.`,
       ...describeZoneLosses(resolved.design, { loss: withRankedLosses(loss, percentOfFailures) }),
       ...describeLoadImpact(resolved.design, consequence).slice(0, Math.min(1, saturated.length)),
     ].join(" "),

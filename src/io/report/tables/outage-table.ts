@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { compareImpact } from "#src/core/what-if/drill/rank-outages.ts";
 import {
@@ -52,9 +53,11 @@ function pairCell([text = "", note = ""]: readonly string[], value: number | nul
   return { text, note, value };
 }
 
-/** Sorts by the requests that fail until the repair, most first. */
+/** Sorts by the requests that fail until the repair, most first. Tolerated outages come last. */
 export const sortByImpact = (consequences: readonly Consequence[]): readonly Consequence[] =>
-  consequences.toSorted((a, b) => compareImpact(b, a));
+  consequences
+    .toSorted((a, b) => compareImpact(b, a))
+    .sort(ascending((each) => Number(outageLevelOf(each) === "fine")));
 
 export function removalList(design: Design, whatIf: WhatIf): Blocks {
   return titledList(
