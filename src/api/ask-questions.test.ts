@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { callRates } from "#tests/support/call-rates.ts";
 import { answer, expectAnswersHold, questionsOf } from "#tests/support/questions.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { analyze, readDesign } from "./api.ts";
 import { formatQuestions } from "./ask-questions.ts";
 
@@ -160,9 +161,15 @@ describe("ranking", () => {
 it("is part of the library's analysis, and prints one line per answer", () => {
   const text = "users reads 1000/s -> api -> postgres: always\napi -> elasticsearch";
   const { questions } = analyze(readDesign(text));
-  expect(formatQuestions(sketchFrom(text), questions, "Answer them.").slice(1, 4)).toEqual([
+  expect(formatQuestions(solve(sketchFrom(text)), questions, "Answer them.").slice(1, 4)).toEqual([
     '  How often does API call Elasticsearch? Answer: "API" -> "Elasticsearch": <percent>%',
     expect.stringMatching(/^ {4}Every request \(assumed\): max [\d,]+\sreq\/s, \$[\d,]+\/month, .* 1,000\sreq\/s$/),
     expect.stringMatching(/^ {4}10% of requests: .* 100\sreq\/s$/),
   ]);
 }, 60_000);
+
+it("doesn't print a max throughput of 0 if no load meets an SLO", () => {
+  const design = sketchFrom("users reads 1000/s p99 < 1ms -> api -> postgres: always\napi -> elasticsearch");
+  const [, , assumed] = formatQuestions(solve(design), questionsOf(design), "");
+  expect(assumed).toMatch(/\(assumed\): no load meets the SLO, \$/);
+});

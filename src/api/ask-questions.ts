@@ -1,8 +1,9 @@
-import type { Design } from "#src/core/design/document.ts";
+import { noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
+import { formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { formatTotal } from "#src/core/util/format-total.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { questionsOf } from "#src/io/design-questions.ts";
@@ -15,14 +16,18 @@ export function askQuestions(state: SolvedState, { inputs }: Pick<LikelyRanges, 
 }
 
 /** Formats questions as plain text for the CLI and the MCP server. */
-export function formatQuestions(design: Design, questions: readonly Question[], howToAnswer: string): string[] {
+export function formatQuestions(
+  { design, report }: Pick<SolvedState, "design" | "report">,
+  questions: readonly Question[],
+  howToAnswer: string,
+): string[] {
   const lines = questions.flatMap(({ question, answers, template }) => [
     `  ${question} Answer: ${template}`,
     ...answers.map(({ label, isAssumed, result: { passed, maxThroughputPerSecond, monthlyCost, traffic } }) => {
       const metrics = [
-        !passed && "fails",
-        maxThroughputPerSecond !== null && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
-        monthlyCost !== null && `${formatMoney(monthlyCost, { digits: 2 })}/month`,
+        maxThroughputPerSecond === 0 ? inSentence(noLoadMeetsSlo) : !passed && "fails",
+        !!maxThroughputPerSecond && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
+        monthlyCost !== null && `${formatTotal(monthlyCost, report.cost)}/month`,
         traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,
       ];
       return `    ${label}${isAssumed ? " (assumed)" : ""}: ${joinNonEmpty(metrics, ", ")}`;

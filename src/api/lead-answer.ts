@@ -6,8 +6,12 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Analysis } from "./types.ts";
 
-export function leadAnswer(state: SolvedState, shown: AnalysisReport): Analysis["answer"] {
-  const fixes = leadFixes(state, shown).map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
+export function leadAnswer(
+  state: SolvedState,
+  shown: AnalysisReport,
+  found = leadFixes(state, shown),
+): Analysis["answer"] {
+  const fixes = found.map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
   const isFlowGuessed = guessedFlowOf(state.design, shown).caveat !== null;
   return { text: formatLead(state.design, shown), fixes, ...(isFlowGuessed && { isFlowGuessed }) };
 }

@@ -1,6 +1,7 @@
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import { measurementsField } from "#src/api/prepare.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -76,9 +77,10 @@ function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
 /** Formats the output of `analyze --all`. `report` is refined, and trials compare with the analytic one in `state`. */
 export function formatDetails(state: SolvedState, report: AnalysisReport, likely: LikelyRanges): readonly string[] {
   const { design } = state;
-  const { text, fixes, isFlowGuessed } = leadAnswer(state, report);
+  const found = leadFixes(state, report);
+  const { text, fixes, isFlowGuessed } = leadAnswer(state, report, found);
   const lines = [formatTitle(design.name, report, isFlowGuessed), text, ""];
-  if (fixes.length > 0) lines.push(fixesTitle(fixes), ...fixes.map((fix) => `  ${fix}`), "");
+  if (fixes.length > 0) lines.push(fixesTitle(found), ...fixes.map((fix) => `  ${fix}`), "");
   if (!report.isUnsolved && report.verdict.coverage.reached > 0) lines.push(formatLoadLimit(design, report));
   const withoutScaling = describeLimitWithoutScaling(design, report);
   if (withoutScaling !== "") lines.push(withoutScaling);
@@ -128,7 +130,7 @@ export function formatDetails(state: SolvedState, report: AnalysisReport, likely
   if (shards.length > 0) lines.push("", ...writeText(shards));
   const warnings = listWarnings(design, report).map((warning) => `  ${warning}`);
   if (warnings.length > 0) lines.push("", "Warnings", ...warnings);
-  const questions = formatQuestions(design, askQuestions(state, likely), "To answer one, add its text to the design.");
+  const questions = formatQuestions(state, askQuestions(state, likely), "To answer one, add its text to the design.");
   if (questions.length > 0) lines.push("", ...questions);
   const guesses = formatGuesses(analyzeGuesses(state, report), Number.POSITIVE_INFINITY, "");
   if (guesses.length > 0) lines.push("", ...guesses);

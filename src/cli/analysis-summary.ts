@@ -1,4 +1,6 @@
 import { leadAnswer } from "#src/api/lead-answer.ts";
+import type { LeadFix } from "#src/core/advice/lead-fix.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -33,13 +35,14 @@ export function formatSummary(state: SolvedState, report: AnalysisReport, likely
     noun,
     items: items.map((item) => `  ${shorten(item)}`),
   });
-  const { text, fixes, isFlowGuessed } = leadAnswer(state, report);
+  const found = leadFixes(state, report);
+  const { text, fixes, isFlowGuessed } = leadAnswer(state, report, found);
   const questions = openQuestionsOf(state, likely.inputs).map(
     ({ question, options }) => `${question} Assumed: ${options[0]?.label}.`,
   );
   const risks = otherRisks(design, report, report.risks).map(({ severity, title }) => `${severity}: ${title}`);
   const sections = [
-    { ...list(fixesTitle(fixes), "alternative", fixes), weight: 20 },
+    { ...list(fixesTitle(found), "alternative", fixes), weight: 20 },
     { heading: [], noun: "metric", items: formatKeyMetrics(design, report, likely).map(shorten) },
     { ...list("Warnings", "warning", listWarnings(design, report)), weight: 10 },
     { ...list("Questions that could change this answer", "question", questions), weight: 2 },
@@ -64,7 +67,9 @@ function nameShortener(design: Design): (text: string) => string {
 export const formatTitle = (name: string, { load }: AnalysisReport, isFlowGuessed = false): string =>
   `${name} at ${formatMultiple(load)} peak load${isFlowGuessed ? " (guessed flow)" : ""}`;
 
-export const fixesTitle = (fixes: readonly string[]): string => (fixes.length === 1 ? "Fix" : "Fixes (choose one)");
+/** Fixes with edits are alternatives. Each of the others addresses a different SLO. */
+export const fixesTitle = ([first, second]: readonly LeadFix[]): string =>
+  second === undefined ? "Fix" : first?.edits.length ? "Fixes (choose one)" : "Fixes";
 
 function formatKeyMetrics(design: Design, report: AnalysisReport, ranges: LikelyRanges): readonly string[] {
   const tiles = withLikelyRanges(headlineTiles(design, report, null), design, report, ranges);

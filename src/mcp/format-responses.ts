@@ -145,7 +145,7 @@ export function formatAnalysisResponse(
   const questions = askQuestions(state, likely);
   // The questions and assumptions get the remaining space, in whole entries.
   const lines = [3, 1, 0]
-    .map((count) => formatQuestions(design, questions.slice(0, count), "To answer one, pass its text to edit_design."))
+    .map((count) => formatQuestions(state, questions.slice(0, count), "To answer one, pass its text to edit_design."))
     .flatMap((questionLines) =>
       [isDetailed ? Number.POSITIVE_INFINITY : 10, 5, 3, 2, 1].map((rows) => [
         ...results,

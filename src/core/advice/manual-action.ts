@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { overBudget } from "#src/core/metrics/cost-text.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import {
   formatSlo,
@@ -27,7 +28,6 @@ import {
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { roundedExcess } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeRisk } from "./describe-benefit.ts";
 
@@ -154,7 +154,7 @@ function sloAdvice(
     if (node === undefined) return null;
     return {
       node: node.id,
-      title: `Cut ${formatMoney(roundedExcess(slo.actual, slo.target, slo.digits))}/month, or raise the budget`,
+      title: `Cut ${formatMoney(overBudget(report))}/month, or raise the budget`,
       benefit: `${nodeName(design, node.id)} costs the most, at ${formatMoney(node.monthlyCost)}/month`,
     };
   }

@@ -10,6 +10,7 @@ import { isBackingKind } from "#src/core/inference/sketch.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { filterKeys, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 
@@ -253,7 +254,7 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
   if ("productId" in values || "concurrency" in values) {
     return {
       question: `How does ${name} process its jobs?`,
-      label: formatDeployment(kind, values) || "one job per GPU",
+      label: formatDeployment(kind, values) || formatQuantity(Number(values["concurrency"]), "concurrent job"),
       reason: `Guessed from the name, machine, and connections of ${name}.`,
       effect: kind.deployment(values)?.product?.source.text.replace(/\.$/, "") ?? formatSettings(kind, values),
       alternatives: [

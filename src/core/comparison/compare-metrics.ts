@@ -1,7 +1,7 @@
 import { totalUserCount } from "#src/core/compile/journey-rates.ts";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { costQualifier } from "#src/core/metrics/cost-text.ts";
+import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { metricHeadingOf, metricUnitOf } from "#src/core/metrics/definitions/headline-metrics.ts";
 import {
@@ -46,7 +46,7 @@ function compareCost(compared: VersionPair): MetricComparison {
   );
   const qualified = (side: "before" | "after"): MetricComparison["before"] => ({
     ...row[side],
-    text: `${row[side].value === null ? "" : costQualifier(compared[side].report?.cost ?? {})} ${row[side].text}`.trimStart(),
+    ...(row[side].value !== null && { text: formatTotalCost({ ...compared[side].report?.cost, digits: row.digits }) }),
   });
   const shown = { ...row, before: qualified("before"), after: qualified("after") };
   const [from, to] = [row.before.value ?? 0, row.after.value ?? 0];

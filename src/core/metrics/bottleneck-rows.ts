@@ -5,9 +5,9 @@ import type { SaturationPointReport } from "#src/core/results/analysis-report.ts
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
-import { formatUtilization } from "#src/core/util/format.ts";
+import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
+import { formatThroughput, limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
 import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./text/utilization-text.ts";
 
@@ -52,6 +52,16 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
   });
 }
 
+/** If a row's saturation point is unknown, says which side of the current load it's on. */
+export function formatSaturationPoint(
+  report: HeadlineReport,
+  { saturatesAtPerSecond, utilization }: BottleneckRow,
+): string {
+  return saturatesAtPerSecond === null
+    ? `${utilization > 1 ? "under" : "over"} ${formatRateOf(report.load * peakRateOf(report))}`
+    : formatThroughput(report, saturatesAtPerSecond);
+}
+
 function firstRejecting(report: HeadlineReport): SaturationPointReport | undefined {
   return limitsOf(report).breakingLoads.find(({ node }) => findById(report.nodes, node)?.exceedsRateLimit);
 }
@@ -94,7 +104,11 @@ export function describeBottlenecks(
   const { loadLimit } = limitsOf(report);
   const sentences = namesLimit && unlimitedUpTo(report) !== null ? [formatLoadLimit(design, report)] : [];
   if (namesLimit && loadLimit !== null && loadLimit.cause !== "saturation") {
-    sentences.push(`Max throughput is limited by ${formatLimitCause(design, report, loadLimit)}.`);
+    sentences.push(
+      loadLimit.load === 0
+        ? formatLoadLimit(design, report)
+        : `Max throughput is limited by ${formatLimitCause(design, report, loadLimit)}.`,
+    );
   }
   const withoutScaling = describeLimitWithoutScaling(design, report);
   if (withoutScaling !== "") sentences.push(withoutScaling);

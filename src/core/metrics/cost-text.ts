@@ -10,8 +10,9 @@ import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { changePrecision, formatTotal, roundingOf, type TotalPrecision } from "#src/core/util/format-total.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { changeDigits, estimateDigits, roundedExcess } from "#src/core/util/precision.ts";
+import { roundedExcess } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costLineTitle, costOwnerName, formatCostProduct } from "./definitions/cost-metrics.ts";
 
@@ -77,29 +78,31 @@ export function formatCombinedProduct(lines: readonly CostLine[]): string | null
 }
 
 /** Returns "at least" if the total leaves out an item, or else an empty string. */
-export function costQualifier({ isLowerBound }: Partial<Pick<CostReport, "isLowerBound">>): string {
+export function costQualifier({ isLowerBound }: TotalPrecision): string {
   return isLowerBound ? "at least" : "";
 }
 
 /** Formats a total of the design: "$4,200" or "at least $4,200". */
 export function formatTotalCost(
-  cost: Partial<Pick<CostReport, "isLowerBound" | "monthlyTotal" | "digits">>,
+  cost: TotalPrecision & { readonly monthlyTotal?: number | null },
   amount: number | null = cost.monthlyTotal ?? null,
 ): string {
-  return `${amount === null ? "" : costQualifier(cost)} ${formatMoney(amount, { digits: cost.digits ?? estimateDigits })}`.trimStart();
+  return `${amount === null ? "" : costQualifier(cost)} ${formatTotal(amount, cost)}`.trimStart();
+}
+
+export function plannedPrecision({ isCostLowerBound, costDigits }: PlannedCost): TotalPrecision {
+  return { isLowerBound: isCostLowerBound, digits: costDigits };
 }
 
 /** Formats a total of a plan or of one of its steps. */
-export function formatPlannedCost(
-  { monthlyCost, isCostLowerBound = false, costDigits = 0 }: PlannedCost,
-  minDigits = estimateDigits,
-): string {
-  return formatTotalCost({ isLowerBound: isCostLowerBound, digits: Math.max(costDigits, minDigits) }, monthlyCost);
+export function formatPlannedCost(plan: PlannedCost): string {
+  return formatTotalCost(plannedPrecision(plan), plan.monthlyCost);
 }
 
-export function formatCostChange(before: PlannedCost, after: PlannedCost): readonly [string, string] {
-  const digits = changeDigits(formatMoney, before.monthlyCost, after.monthlyCost);
-  return [formatPlannedCost(before, digits), formatPlannedCost(after, digits)];
+export function formatCostChange(before: PlannedCost, after: PlannedCost): readonly string[] {
+  return [before, after].map((plan) =>
+    formatTotalCost(changePrecision(before.monthlyCost, after.monthlyCost, plannedPrecision(plan)), plan.monthlyCost),
+  );
 }
 
 /** Returns text such as "Costs at least $4,200/month, 62% from Orders DB (excludes OpenAI)". */
@@ -113,7 +116,7 @@ export function costHeadline(design: Design, report: HeadlineReport): string {
     return `Costs ${report.cost.isLowerBound ? formatTotalCost(report.cost) : "nothing"}${exclusion}`;
   const percentage = formatPercent(mostExpensive.monthlyCost / monthlyTotal, { digits: 2 });
   const machines = formatAssumedMachines(report);
-  return `Costs ${costQualifier(report.cost) || "about"} ${formatMoney(monthlyTotal, report.cost)}/month${machines && ` assuming ${machines}`}, ${percentage} from ${mostExpensive.name}${exclusion}`;
+  return `Costs ${costQualifier(report.cost) || "about"} ${formatTotal(monthlyTotal, report.cost)}/month${machines && ` assuming ${machines}`}, ${percentage} from ${mostExpensive.name}${exclusion}`;
 }
 
 /** Lists the costs and billing modes that the total omits. Returns an empty string if there are none. */
@@ -145,7 +148,7 @@ function excludedCosts(design: Design, { cost }: HeadlineReport): string | null 
 /** Returns the displayed monthly cost minus the budget, or null if either is missing. */
 export function overBudget({ verdict }: HeadlineReport): number | null {
   const slo = verdict.slos.find((result) => result.type === "budget");
-  return slo === undefined ? null : roundedExcess(slo.actual, slo.target, slo.digits);
+  return slo === undefined ? null : roundedExcess(slo.actual, slo.target, slo.digits, roundingOf(slo));
 }
 
 /** Describes whether the cost is within budget. Returns null if no budget is set. */

@@ -83,6 +83,9 @@ export function formatThroughput(report: HeadlineReport, perSecond: number | nul
   return formatMaxRateOf(perSecond, { digits: Math.max(minDigits, throughputDigits(report, perSecond)) });
 }
 
+/** Replaces a max throughput of 0, which would suggest that the design serves nothing. */
+export const noLoadMeetsSlo = "No load meets the SLO";
+
 /** Examples: "5,600 req/s", or "over 100,000 req/s" if auto-sizing raises every limit up to there. */
 export function formatMaxThroughput(report: HeadlineReport, minDigits = 0): string {
   const checked = failsBelowLimit(report) ? null : unlimitedUpTo(report);

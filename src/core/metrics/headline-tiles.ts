@@ -4,15 +4,11 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import {
-  capitalize,
-  formatMoney,
-  formatMultiple,
-  formatNumber,
-  formatPercent,
-  UNIT_SPACE,
-} from "#src/core/util/format.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { capitalize, formatMultiple, formatNumber, formatPercent, UNIT_SPACE } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import { formatTotal } from "#src/core/util/format-total.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
@@ -24,6 +20,7 @@ import {
   isLimitPending,
   limitsOf,
   maxLoadOf,
+  noLoadMeetsSlo,
   peakRateOf,
   throughputDigits,
   unlimitedUpTo,
@@ -43,7 +40,7 @@ import {
   passingStatus,
   sortWorstFirst,
 } from "./text/format-verdict.ts";
-import { selectedOrWorstJourney } from "./worst-journey.ts";
+import { headlineJourneys, selectedOrWorstJourney } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -104,7 +101,7 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   const bound = loadLimit === null ? `>${UNIT_SPACE}` : loadLimit.isUpperBound === true ? `≤${UNIT_SPACE}` : "";
   if (maxLoad === 0) {
     const description = formatLoadLimit(design, report);
-    const missed = { status: "missed", detail: "No load meets the SLO", description } as const;
+    const missed = { status: "missed", detail: noLoadMeetsSlo, description } as const;
     const saturationLoad = limitsOf(report).maxLoad;
     if (saturationLoad === null) return { ...emptyTile(labels.throughput, ""), ...missed };
     // Load isn't the cause, and "0 req/s" would suggest that the design serves nothing.
@@ -196,8 +193,11 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
-  const worst = selectedOrWorstJourney(report, null, "availability");
-  if (worst === null || !isFailing(report.verdict, worst)) return null;
+  const least = selectedOrWorstJourney(report, null, "availability");
+  if (least === null || !isFailing(report.verdict, least)) return null;
+  // All overloaded journeys are equally unavailable, even one that fails no requests.
+  const failing = headlineJourneys(report, "availability").filter((journey) => isFailing(report.verdict, journey));
+  const worst = maxBy([least, ...failing], (journey) => roundToDigits(failedFractionOf([journey]), 2)) ?? least;
   const value = formatPercent(failedFractionOf(report.journeys), { digits: 2 });
   const ofWorst = formatPercent(failedFractionOf([worst]), { digits: 2 });
   const queueing = worst.saturated ? " Requests that wait in a growing queue also count against availability." : "";
@@ -250,7 +250,7 @@ function costTile(design: Design, report: HeadlineReport): MetricTile {
   if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
   const tile = {
     label: labels.cost,
-    value: formatMoney(monthlyTotal, report.cost),
+    value: formatTotal(monthlyTotal, report.cost),
     unit: costQualifier(report.cost),
     metric: { of: "cost", figure: "monthlyTotal" } as const,
     description: `${costHeadline(design, report)}. ${formatBudgetStatus(design, report) ?? ""}`.trimEnd(),

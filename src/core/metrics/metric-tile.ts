@@ -1,8 +1,9 @@
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, NO_VALUE } from "#src/core/util/format.ts";
+import { formatTotal } from "#src/core/util/format-total.ts";
 import { estimateDigits } from "#src/core/util/precision.ts";
 import { costQualifier } from "./cost-text.ts";
-import { doubledCostDigits } from "./definitions/cost-metrics.ts";
+import { doubledCostPrecision } from "./definitions/cost-metrics.ts";
 import type { MetricReference } from "./definitions/explain-metric.ts";
 
 /** One of the four key metrics at the top of the analysis pane. */
@@ -47,7 +48,6 @@ export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
   const { monthlyTotal, doubledMonthlyTotal, catchUpMonthlyCost } = cost;
   const label = verdict.overloaded ? "Resized for 2× traffic" : "At 2× traffic";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
-  const digits = doubledCostDigits(cost);
   const extra = doubledMonthlyTotal - monthlyTotal;
   const catchUp =
     catchUpMonthlyCost >= 1
@@ -55,7 +55,7 @@ export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
       : "";
   return {
     label,
-    value: formatMoney(doubledMonthlyTotal, { digits }),
+    value: formatTotal(doubledMonthlyTotal, doubledCostPrecision(cost)),
     unit: costQualifier(cost),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",

@@ -12,8 +12,8 @@ export type SloResult = { readonly target: number; readonly met: boolean } & (
     }
   /** Fraction of requests that succeed. */
   | { readonly type: "availability"; readonly journey: string; readonly actual: number }
-  /** US dollars per month. `digits` is that of the cost report. */
-  | { readonly type: "budget"; readonly actual: number; readonly digits?: number }
+  /** US dollars per month. `digits` and `isLowerBound` are those of the cost report. */
+  | { readonly type: "budget"; readonly actual: number; readonly digits?: number; readonly isLowerBound?: true }
 );
 
 /** A design isn't stable at a load at which its mean time to collapse is shorter than this: one day. */

@@ -14,6 +14,7 @@ import {
   NO_VALUE,
 } from "#src/core/util/format.ts";
 import { formatMaxRate, formatMaxRateOf, roundDown } from "#src/core/util/format-limit.ts";
+import { changePrecision } from "#src/core/util/format-total.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { changeDigits, formatLatencyChange } from "#src/core/util/precision.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
@@ -83,11 +84,12 @@ export function listMetricChanges(design: Design, risk: Risk, change: ReportChan
     maxThroughputOf(change.after),
     roundDown,
   );
-  const costDigits = changeDigits(formatMoney, change.before.cost.monthlyTotal, change.after.cost.monthlyTotal);
   const rates = reports.map((report) =>
     limitsOf(report) === report && report.loadLimit === null ? "Unlimited" : formatMaxThroughput(report, rateDigits),
   );
-  const costs = reports.map(({ cost }) => formatTotalCost({ ...cost, digits: Math.max(cost.digits, costDigits) }));
+  const costs = reports.map(({ cost }) =>
+    formatTotalCost(changePrecision(change.before.cost.monthlyTotal, change.after.cost.monthlyTotal, cost)),
+  );
   return [
     ...ownMetricChange(risk, change),
     ...compareReports({ name: "Time to recover", format: formatDurationMs }, (report) => recoveryMsOf(report, risk)),

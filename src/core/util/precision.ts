@@ -25,8 +25,8 @@ export function changeDigits(format: Format, before: Amount, after: Amount, roun
 }
 
 /** Subtracts from a total as it's displayed, so that the numbers add up, unless the result is off by 25% or more. */
-export function roundedExcess(total: number, base: number, digits = estimateDigits): number {
-  const shown = roundToDigits(total, digits) - base;
+export function roundedExcess(total: number, base: number, digits = estimateDigits, round = roundToDigits): number {
+  const shown = round(total, digits) - base;
   return Math.abs(shown / (total - base) - 1) < 0.25 ? shown : total - base;
 }
 

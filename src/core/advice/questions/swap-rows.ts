@@ -1,7 +1,12 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { excludedComponents, formatTotalCost } from "#src/core/metrics/cost-text.ts";
-import { formatMaxThroughput, maxThroughputOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
+import {
+  formatMaxThroughput,
+  maxThroughputOf,
+  noLoadMeetsSlo,
+  unlimitedUpTo,
+} from "#src/core/metrics/headline-metrics.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
@@ -9,6 +14,7 @@ import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-repo
 import type { AnswerCell, AnswerMark, AnswerRow } from "#src/core/results/what-if-answer.ts";
 import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { changePrecision } from "#src/core/util/format-total.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -30,7 +36,7 @@ type Reading = readonly [text: string, badness: number];
 
 function readThroughput({ report }: SolvedState): Reading {
   const perSecond = maxThroughputOf(report) ?? (unlimitedUpTo(report) === null ? Number.NaN : Number.MAX_VALUE);
-  return [perSecond === 0 ? "Misses SLO at any load" : formatMaxThroughput(report), -perSecond];
+  return [perSecond === 0 ? noLoadMeetsSlo : formatMaxThroughput(report), -perSecond];
 }
 
 function readLatency(id: string): (state: SolvedState) => Reading {
@@ -101,13 +107,13 @@ export function swapRows(swap: SolvedSwap): readonly AnswerRow[] {
       )
       .filter(({ whatIf }, index) => index === 0 || whatIf.change !== undefined),
     row("Monthly cost", null, ({ report }) => [
-      formatTotalCost(report.cost),
+      formatTotalCost(changePrecision(before.report.cost.monthlyTotal, after.report.cost.monthlyTotal, report.cost)),
       ownCostOf(report, changed).isLowerBound ? Number.NaN : (report.cost.monthlyTotal ?? Number.NaN),
     ]),
     row("Monthly cost", name, ({ report }) => {
       const { amount, isLowerBound } = ownCostOf(report, changed);
-      const text = formatTotalCost({}, amount);
-      return isLowerBound ? [amount > 0 ? `at least ${text}` : "No price", Number.NaN] : [text, amount];
+      const text = formatTotalCost({ isLowerBound, digits: 3 }, amount);
+      return isLowerBound ? [amount > 0 ? text : "No price", Number.NaN] : [text, amount];
     }),
     row("Utilization", name, ({ design, report }) => {
       const node = busiestOf(report, target);

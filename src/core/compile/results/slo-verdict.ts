@@ -157,7 +157,12 @@ export function isEvaluated(slo: SloResult): boolean {
   return slo.type !== "latency" || slo.isNotEvaluated !== true;
 }
 
-function budgetSlos(design: Design, { monthlyTotal: actual, digits }: AnalysisReport["cost"]): readonly SloResult[] {
+function budgetSlos(
+  design: Design,
+  { monthlyTotal: actual, digits, isLowerBound }: AnalysisReport["cost"],
+): readonly SloResult[] {
   const target = budgetOf(design);
-  return target === null || actual === null ? [] : [{ type: "budget", target, actual, digits, met: actual <= target }];
+  return target === null || actual === null
+    ? []
+    : [{ type: "budget", target, actual, digits, ...(isLowerBound && { isLowerBound }), met: actual <= target }];
 }

@@ -2,7 +2,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
-import { costQualifier, formatCostChange, formatPlannedCost } from "#src/core/metrics/cost-text.ts";
+import { costQualifier, formatPlannedCost, formatTotalCost, plannedPrecision } from "#src/core/metrics/cost-text.ts";
 import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
 import type { Resource } from "#src/core/remedies/usages.ts";
 import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
@@ -15,6 +15,7 @@ import {
   formatPercent,
   formatUtilization,
 } from "#src/core/util/format.ts";
+import { changePrecision, formatTotal, roundingOf } from "#src/core/util/format-total.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { changeDigits, formatLatency, roundedExcess } from "#src/core/util/precision.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
@@ -257,30 +258,27 @@ function formatStepDate(days: number | null, today: Date | undefined): string | 
   return `by ${date.toLocaleDateString("en-US", { month: "long", year: "numeric" })}`;
 }
 
-function formatStepCost({
-  startingMonthlyCost,
-  monthlyCost,
-  costDigits,
-  isCostLowerBound = false,
-}: ScalingStep): string | null {
-  if (monthlyCost === null) return null;
-  const start = { monthlyCost: startingMonthlyCost ?? monthlyCost, costDigits };
-  const range = formatRange(...formatCostChange(start, { monthlyCost, costDigits }));
-  return `${range}/month ${costQualifier({ isLowerBound: isCostLowerBound })}`.trimEnd();
+function formatStepCost(step: ScalingStep): string | null {
+  if (step.monthlyCost === null) return null;
+  const start = step.startingMonthlyCost ?? step.monthlyCost;
+  const precision = changePrecision(start, step.monthlyCost, plannedPrecision(step));
+  const range = formatRange(formatTotal(start, precision), formatTotal(step.monthlyCost, precision));
+  return `${range}/month ${costQualifier(precision)}`.trimEnd();
 }
 
-function describeOverBudget({ design, monthlyCost, costDigits, toLoad }: ScalingStep): string | null {
+function describeOverBudget(step: ScalingStep): string | null {
+  const { design, monthlyCost, costDigits, toLoad } = step;
   const budget = budgetOf(design);
   if (budget === null || monthlyCost === null || monthlyCost <= budget) return null;
-  return `Exceeds the ${formatMoney(budget)} budget by ${formatMoney(roundedExcess(monthlyCost, budget, costDigits))} at ${formatMultiple(toLoad)}.`;
+  return `Exceeds the ${formatMoney(budget)} budget by ${formatMoney(roundedExcess(monthlyCost, budget, costDigits, roundingOf(plannedPrecision(step))))} at ${formatMultiple(toLoad)}.`;
 }
 
 function describeRunnerUp(runnerUp: RunnerUp, step: ScalingStep): string {
-  const costDigits = changeDigits(formatMoney, runnerUp.monthlyCost, runnerUp.chosenMonthlyCost);
+  const precision = changePrecision(runnerUp.monthlyCost, runnerUp.chosenMonthlyCost, plannedPrecision(step));
   const p99Digits = changeDigits(formatDurationMs, runnerUp.p99Ms, runnerUp.chosenP99Ms);
   const formatOption = (monthlyCost: number | null, p99Ms: number | null): string =>
     [
-      ...(monthlyCost === null ? [] : [`${formatPlannedCost({ ...step, monthlyCost }, costDigits)}/month`]),
+      ...(monthlyCost === null ? [] : [`${formatTotalCost(precision, monthlyCost)}/month`]),
       ...(p99Ms === null ? [] : [`p99 ${formatLatency(p99Ms, [], p99Digits)}`]),
     ].join(" and ");
   const other = formatOption(runnerUp.monthlyCost, runnerUp.p99Ms);

@@ -1,7 +1,6 @@
 import type { ReactElement } from "react";
-import { bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
-import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
-import { formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/core/metrics/bottleneck-rows.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { caption } from "#src/io/report/document.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
@@ -11,20 +10,18 @@ import { PaneSection } from "../pane-section.tsx";
 const maxRows = 3;
 
 export function BottlenecksSection({ design, report }: Pick<ReportContext, "design" | "report">): ReactElement {
-  const rows = bottleneckRows(design, report, maxRows).map(
-    ({ id, name, utilization, state, blockedBy, saturatesAtPerSecond }): TableRow => ({
+  const rows = bottleneckRows(design, report, maxRows).map((row): TableRow => {
+    const { id, name, utilization, state, blockedBy, saturatesAtPerSecond } = row;
+    const text = formatSaturationPoint(report, row);
+    return {
       Component: { text: name, nodes: [id] },
       Utilization: { text: blockedBy ? "Blocked" : formatUtilization(utilization), tone: loadTones[state] },
       "Saturates at":
         saturatesAtPerSecond === null
-          ? NO_VALUE
-          : {
-              text: formatThroughput(report, saturatesAtPerSecond),
-              metric: { of: "breaking-load", id, figure: "load" },
-              metricTitle: "saturation point",
-            },
-    }),
-  );
+          ? text
+          : { text, metric: { of: "breaking-load", id, figure: "load" }, metricTitle: "saturation point" },
+    };
+  });
   const notes = caption(...describeBottlenecks(design, report, maxRows));
   const blocks = [...dataTable("First components to saturate", rows), ...notes];
   return (

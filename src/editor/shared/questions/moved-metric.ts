@@ -1,9 +1,10 @@
 import { type AnswerResult, minImpact, type Question } from "#src/core/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
+import { formatThroughput, noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import { formatTotal } from "#src/core/util/format-total.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 interface Metric {
@@ -17,12 +18,12 @@ export function movedMetric(design: Design, report: HeadlineReport, { type, answ
   const throughput: Metric = {
     title: "Max throughput",
     read: (result) => result.maxThroughputPerSecond,
-    format: (value) => formatThroughput(report, value),
+    format: (value) => (value === 0 ? noLoadMeetsSlo : formatThroughput(report, value)),
   };
   const cost: Metric = {
     title: "Monthly cost",
     read: (result) => result.monthlyCost,
-    format: (value) => formatMoney(value, { digits: 2 }),
+    format: (value) => formatTotal(value, report.cost),
   };
   const traffic: Metric = {
     title: `Traffic from ${edgeName(design, answers[0]?.result.traffic[0]?.edge ?? "")}`,

@@ -2,7 +2,12 @@ import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
+import {
+  type BottleneckRow,
+  bottleneckRows,
+  describeBottlenecks,
+  formatSaturationPoint,
+} from "#src/core/metrics/bottleneck-rows.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { isVendorScaled, saturatingResource } from "#src/core/metrics/text/resource-text.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -60,7 +65,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
         row.size,
         utilizationCell(row),
         row.p99Ms === null ? NO_VALUE : formatCompactDuration(row.p99Ms),
-        formatThroughput(report, row.saturatesAtPerSecond),
+        formatSaturationPoint(report, row),
         row.needed,
       ]),
     ).map((block) => ({ ...block, anchors })),

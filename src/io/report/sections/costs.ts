@@ -10,7 +10,11 @@ import {
   formatCostExclusions,
   formatTotalCost,
 } from "#src/core/metrics/cost-text.ts";
-import { doubledCostDigits, formatCostProduct, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
+import {
+  doubledCostPrecision,
+  formatCostProduct,
+  formatPriceStatus,
+} from "#src/core/metrics/definitions/cost-metrics.ts";
 import { descending, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -112,7 +116,7 @@ export function journeyCostSection({ design, report }: ReportContext): Blocks {
     ...text(
       doubledMonthlyTotal === monthlyTotal
         ? "Doubling the load costs nothing extra, because the instances have enough headroom."
-        : `Doubling the load costs ${formatTotalCost({ ...report.cost, digits: doubledCostDigits(report.cost) }, doubledMonthlyTotal)}/month, including the extra instances.`,
+        : `Doubling the load costs ${formatTotalCost(doubledCostPrecision(report.cost), doubledMonthlyTotal)}/month, including the extra instances.`,
     ),
     ...journeyCostTable({ design, report }),
     ...titledList("Excluded from the total", describeMissingCosts(design, report)),

@@ -76,8 +76,8 @@ export function scalingSection(context: ReportContext, limit: RowLimit): Blocks 
       [
         ["Load", 58],
         ["Change", 172],
-        ["Reason and trade-off", 180],
-        ["Monthly cost", 60, "number"],
+        ["Reason and trade-off", 160],
+        ["Monthly cost", 80, "number"],
         ["p99", 44, "number"],
       ],
       hasChanges ? shown.map((step) => stepRow(step, textOf(step), limit)) : [],

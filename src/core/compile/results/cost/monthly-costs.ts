@@ -65,6 +65,7 @@ export function costsAt(
   const lines = [...nodeItems, ...edgeItems].flat();
   const monthlyTotal = sumCosts(lines);
   const warnings = billingWarnings(compiled.resolved);
+  const isLowerBound = warnings.length === 0 && lines.some(({ monthlyCost }) => monthlyCost === null);
   const resizedTotal = (multiple: number, grown: GrowthReport): number => {
     const resized = usageByNode.flatMap(({ node, month }) =>
       costOfMonth(node, {
@@ -87,8 +88,8 @@ export function costsAt(
     report: {
       priceList: prices?.list ?? defaultPriceList,
       monthlyTotal,
-      digits: costDigitsOf(design, lines, monthlyTotal),
-      isLowerBound: warnings.length === 0 && lines.some(({ monthlyCost }) => monthlyCost === null),
+      digits: costDigitsOf(design, lines, monthlyTotal, isLowerBound),
+      isLowerBound,
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,
       doubledMonthlyTotal: monthlyTotal === null ? null : resizedTotal(2, doubledGrowth(growth)),

@@ -1,0 +1,114 @@
+import { describe, expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { fixesTitle } from "#src/cli/analysis-summary.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
+import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/core/metrics/bottleneck-rows.ts";
+import { formatCostChange, formatTotalCost, overBudget } from "#src/core/metrics/cost-text.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
+import { describeConsequence, likelyOutages, outageLevelOf } from "#src/core/what-if/format-what-if.ts";
+import { whatIf } from "#src/core/what-if/what-if.ts";
+import { sortByImpact } from "#src/io/report/tables/outage-table.ts";
+import { sketchFrom } from "../support/sketches.ts";
+import { solve } from "../support/solved-state.ts";
+
+const solveText = (text: string) => solve(sketchFrom(text));
+
+function outagesOf(text: string) {
+  const { design, analysis } = solveText(text);
+  const result = whatIf(analysis, catalog, { load: 1 });
+  const outages = likelyOutages(result);
+  const describeAt = (index: number): string =>
+    describeConsequence(design, required(outages[index], "outage")).join(" ");
+  return { ...result, outages, describeAt };
+}
+
+describe("a cost that excludes something", () => {
+  it("is rounded down, unlike a complete one", () => {
+    expect(formatTotalCost({ isLowerBound: true }, 435_000)).toBe("at least $430,000");
+    expect(formatTotalCost({ isLowerBound: false }, 436_000)).toBe("$440,000");
+  });
+
+  it("gets a third digit if rounding down would exaggerate a change", () => {
+    const plan = (monthlyCost: number) => ({ monthlyCost, isCostLowerBound: true });
+    expect(formatCostChange(plan(430_400), plan(429_420))).toEqual(["at least $430,000", "at least $429,000"]);
+  });
+
+  it("is the same in the tile and against the budget", () => {
+    const sketch = sketchFrom(
+      "users writes 1/s -> api x1\napi -> mailer: 100%\nmailer (external) $0.0113 per call\napi -> partner (external)",
+    );
+    const { design, report } = solve({ ...sketch, requirements: { ...sketch.requirements, monthlyBudget: 20_000 } });
+    expect(report.cost.monthlyTotal).toBeGreaterThan(29_500);
+    expect(headlineTiles(design, report, null).cost).toMatchObject({ value: "$29,000", unit: "at least" });
+    expect(report.verdict.slos.map((slo) => formatSlo(design, slo)).join()).toContain("$29,000");
+    expect(overBudget(report)).toBe(9000);
+  });
+});
+
+describe("an outage", () => {
+  it("is a single point of failure if it stalls a consumer's batches", () => {
+    const { singlePoints, outages } = outagesOf(
+      "sensors writes 900/s -> kafka -> loader (worker) x3\nloader -> mysql: batch 100",
+    );
+    expect(singlePoints).toContain("mysql");
+    expect(outages.find(({ loss }) => loss.target === "mysql")?.fullestNext?.node).not.toBe("loader");
+  });
+
+  const zoned = `design (3 zones)
+    users writes 1200/s p99 < 1s -> api x2 1000 rps each ~> sqs
+    sqs -> worker x2 800 rps each
+    admins reads 10/s -> alb -> gateway x2 -> reports service x3
+    guests reads 10/s -> search service x3`;
+
+  it("doesn't blame a consumer for the requests that stall at a service", () => {
+    const { outages, describeAt } = outagesOf(zoned);
+    const zone = outages.findIndex(({ loss, saturated }) => loss.scope === "zone" && saturated.length > 1);
+    expect(describeAt(zone)).toMatch(/Requests stall because the backlog grows by [\d,]+\sreq\/s at API\./);
+  });
+
+  it("ranks above the tolerated ones if it causes brief errors", () => {
+    const levels = sortByImpact(outagesOf(zoned).outages).map(outageLevelOf);
+    expect(levels).toContain("brief");
+    expect(levels.lastIndexOf("brief")).toBeLessThan(levels.indexOf("fine"));
+  });
+
+  it("doesn't call a consumer unscalable if scaling it only changes little", () => {
+    const state = solveText(`design (3 zones)
+      staff writes 5/s -> forms api x3 ~> forms queue (sqs)
+      forms queue -> parser (worker) x2 4 rps each ~> filing queue (sqs)
+      filing queue -> filer (worker) x2 4.8 rps each
+      sensors writes 1200/s -> ingest (service) x2 1000 rps each ~> events (kafka)
+      events -> loader (worker) x6 1000 rps each -> mysql: 10%
+      cameras writes 20/s -> ocr (service) x4 10 rps each`);
+    const effects = [{ type: "down", target: "zone:1", forMs: 3_600_000 }] as const;
+    const answer = runToEnd(answerQuestion(state, { type: "failure", effects }));
+    expect(answer.ok && answer.value.notes[0]).toMatch(/^Next limit.*Filer reaches \d+% utilization\.$/);
+  });
+});
+
+it("names the overloaded journey that fails the most requests", () => {
+  const { design, report } =
+    solveText(`journey Scan: writes 101/s 99.9% availability { cameras -> scanner (service) x1 100 rps each }
+    journey Ping: writes 200/s { sensors -> ingest (service) x1 100 rps each }`);
+  expect(headlineTiles(design, report, null).availability).toMatchObject({ subject: "Ping", detail: ", 50% fail" });
+});
+
+it("bounds an unknown saturation point by the current load", () => {
+  const { design, report } = solveText("users writes 1500/s -> sqs -> worker x300 -> stripe");
+  const row = required(
+    bottleneckRows(design, report, 9).find(({ id }) => id === "worker"),
+    "row",
+  );
+  expect(formatSaturationPoint(report, row)).toMatch(/^over 1,500\sreq\/s$/);
+  expect(formatSaturationPoint(report, { ...row, utilization: 1.67 })).toMatch(/^under 1,500\sreq\/s$/);
+});
+
+it("offers no choice and no max throughput if latency and availability fail at any load", () => {
+  const state = solveText("users writes 10/s p99 < 5ms 99.99% availability -> api x3 -> s3");
+  expect(describeBottlenecks(state.design, state.report, 3)[0]).toMatch(/^No load meets/);
+  expect(fixesTitle(leadFixes(state))).toBe("Fixes");
+});
