@@ -19,7 +19,7 @@ const maxPixels = 1_000_000;
 
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
-  const { diagram, report, simulation: run } = session.store.getState();
+  const { diagram, report, simulation: run } = session.getState();
   if (run === null) return;
   const design = withAllExpanded(diagram, kindDirectory.isContainer);
   const { theme } = preferences.getState().image;

@@ -140,7 +140,7 @@ function LiveEditor({ live, slots, overlay }: OpenedDesign & Pick<EditorScreenPr
     if (overlay === "report") findById(actions.store.getState().actions, "export-print")?.run();
     else showDrill(session, { page: "practice", node: null, extent: null });
     // Remove the overlay from the URL so that a reload shows only the design.
-    replaceRoute({ screen: "design", id: session.store.getState().designId });
+    replaceRoute({ screen: "design", id: session.getState().designId });
   }, [session, actions, overlay]);
   // Version history reuses the same shell so that the canvas doesn't shift.
   return (

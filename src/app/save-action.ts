@@ -14,6 +14,6 @@ export function saveAction(session: Session): Action {
 
 async function saveNow(session: Session): Promise<void> {
   await session.flush();
-  const { state } = session.store.getState().saveState;
+  const { state } = session.getState().saveState;
   if (state === "saved") session.notify("info", "Saved in this browser. Edits are saved automatically.");
 }

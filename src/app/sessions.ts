@@ -111,7 +111,7 @@ export function openFollower(options: {
 async function endSession(opened: OpenDesign, engine: AnalysisEngine): Promise<void> {
   const { session } = opened;
   await session.flush();
-  const { designId, saveState } = session.store.getState();
+  const { designId, saveState } = session.getState();
   if (hasEditsAtRisk(saveState) || saveState.state === "unsaved") {
     openDesigns.parked.set(designId, opened);
     return;

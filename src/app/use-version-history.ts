@@ -22,7 +22,7 @@ export function useVersionHistory(
       };
       setOpen(openVersionHistory(session, onClose));
     }
-    if (isInitiallyOpen && session.store.getState().redaction === null) void show();
+    if (isInitiallyOpen && session.getState().redaction === null) void show();
     return actions.register([
       {
         id: "versions",

@@ -1,5 +1,6 @@
 import type { ExportOptions } from "#src/api/export-design.ts";
 import type { CalibrateOptions, EditOptions, SimulateOptions, WhatIfOptions } from "#src/api/types.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { McpEnvironment } from "./file-access.ts";
 import type { InputName } from "./inputs.ts";
@@ -37,7 +38,7 @@ export interface ToolResponse {
   /** Put the most important lines first, because long responses are truncated. */
   readonly lines: readonly string[];
   /** The structured result, which must match the tool's `outputs`. */
-  readonly data: Readonly<Record<string, unknown>>;
+  readonly data: UnknownRecord;
   /** A design file or an export that the caller asked for. It's never truncated. */
   readonly attachment?: string;
   readonly png?: Uint8Array | null;

@@ -27,7 +27,7 @@ export function enableCollaboration(session: Session, actions: ActionRegistry): 
   ]);
 
   async function resume(): Promise<void> {
-    if (readHostedRoom(session.store.getState().designId) === null) return;
+    if (readHostedRoom(session.getState().designId) === null) return;
     // Flush first, so that the session learns whether another tab has the lock for saving this design.
     const [{ resumeRoom }] = await Promise.all([loadHostRoom(), session.flush()]);
     if (!resumeRoom(session, controller.signal)) return;

@@ -1,5 +1,6 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { callAll } from "#src/core/util/listeners.ts";
+import { isEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -26,7 +27,7 @@ export async function openRoom(
 
 /** Hosts the design's stored room again. Returns false if there is none, or if this tab can't host it. */
 export function resumeRoom(session: Session, signal: AbortSignal): boolean {
-  const hostedRoom = parseHostedRoom(readHostedRoom(session.store.getState().designId));
+  const hostedRoom = parseHostedRoom(readHostedRoom(session.getState().designId));
   return hostedRoom !== null && hostRoom(session, hostedRoom, signal);
 }
 
@@ -36,12 +37,12 @@ export function resumeRoom(session: Session, signal: AbortSignal): boolean {
  */
 function hostRoom(session: Session, hostedRoom: HostedRoom, signal: AbortSignal): boolean {
   const ui = uiStore(session);
-  const isReadOnly = session.store.getState().saveState.state === "read-only";
+  const isReadOnly = !isEditable(session);
   if (signal.aborted || isReadOnly || ui.get(collaborationSlice) !== null) return false;
   const { ticket, name } = hostedRoom;
   const transport = joinRoom(ticket);
   let seats: readonly GuestRecord[] = hostedRoom.seats;
-  const persist = (room: object | null) => writeHostedRoom(session.store.getState().designId, room);
+  const persist = (room: object | null) => writeHostedRoom(session.getState().designId, room);
   const persistRoom = () => persist({ ticket, name, firstRight: host.defaultAccess.getState(), seats });
   function persistSeats(nextSeats: readonly GuestRecord[]): void {
     seats = nextSeats;
@@ -79,7 +80,7 @@ function hostRoom(session: Session, hostedRoom: HostedRoom, signal: AbortSignal)
     signal.removeEventListener("abort", leave);
     callAll(cleanups);
     ui.set(collaborationSlice, null);
-    if (session.store.getState().tool === "laser") session.setTool("select");
+    if (session.getState().tool === "laser") session.setTool("select");
   }
   signal.addEventListener("abort", leave);
   persistRoom();

@@ -22,7 +22,7 @@ export async function findUpdateTarget(): Promise<UpdateTarget | null> {
 
 async function findRefusal(session: Session): Promise<string | null> {
   const { screen } = currentRoute();
-  const { designId, saveState } = session.store.getState();
+  const { designId, saveState } = session.getState();
   const isInterview =
     ["interview", "join", "on-call"].includes(screen) ||
     (screen === "design" && (await findActiveInterview(designId).catch(() => null)) !== null);

@@ -68,7 +68,7 @@ function isEmpty(design: Design | null): boolean {
 }
 
 function offerOf({ session, refusal }: UpdateTarget): UpdateOffer {
-  const { design, designId, saveState } = session.store.getState();
+  const { design, designId, saveState } = session.getState();
   return refusal !== null
     ? { refusal }
     : { design, isShared: saveState.state === "lent" || readHostedRoom(designId) !== null };
@@ -86,7 +86,7 @@ function applyToOpenDesign(session: Session, label: string, design: Design): boo
 }
 
 function undoAction(session: Session): NoticeAction {
-  const { revision } = session.store.getState();
+  const { revision } = session.getState();
   // After another edit, Undo would revert that edit instead.
-  return { label: "Undo", run: () => session.store.getState().revision === revision && session.undo() };
+  return { label: "Undo", run: () => session.getState().revision === revision && session.undo() };
 }

@@ -6,7 +6,7 @@ import { newSeed } from "./start-exercise.ts";
 
 /** Returns the actions that turn any design into an exercise. */
 export function exerciseActions(session: Session): readonly Action[] {
-  const state = session.store.getState;
+  const state = session.getState;
   return [
     {
       id: "set-goal",

@@ -65,7 +65,7 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
 function fitRemoteAdditions(session: Session): () => void {
   let count = canvasItemCount(session.getDesign());
   return session.onChange((_, source) => {
-    const { design, tool } = session.store.getState();
+    const { design, tool } = session.getState();
     const isAddition = source === "remote" && canvasItemCount(design) > count;
     count = canvasItemCount(design);
     if (isAddition && tool === "select" && !document.querySelector("main:active, main :read-write:focus"))

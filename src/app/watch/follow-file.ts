@@ -16,7 +16,7 @@ export function followFile(session: Session, options: SyncOptions): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function sync(): Promise<void> {
-    const { designId, saveState } = session.store.getState();
+    const { designId, saveState } = session.getState();
     // Another tab can renew the token.
     const link = findActiveLink(designId);
     if (link === undefined || saveState.state === "read-only") return ui.set(fileStatusSlice, null);

@@ -1,6 +1,6 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type ArrowTip, arrowSize, type HeadShape, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
@@ -69,7 +69,7 @@ export function shaftOf(points: Polyline, { heads, headShape }: LineAppearance):
 export function visiblePoints(
   { source, target, heads }: DesignEdge,
   points: Polyline,
-  cards: ReadonlyMap<string, Box>,
+  cards: BoxesById,
   [atSource = noDecorations, atTarget = noDecorations]: readonly (CardDecorations | undefined)[],
 ): Polyline {
   const line = heads === "none" ? points : endBeforeCard(points, cards.get(target), atTarget);

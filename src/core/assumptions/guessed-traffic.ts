@@ -6,7 +6,7 @@ import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
@@ -116,7 +116,7 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
 }
 
 /** Names the clients on a typed path, unless only some of a client's journeys use it. */
-function formatPath(design: Design, counts: Readonly<Record<string, unknown>>): string {
+function formatPath(design: Design, counts: UnknownRecord): string {
   const journeys = [...design.journeys.values()];
   const clients = unique(journeys.flatMap(({ id, source }) => (counts[id] ? source : [])));
   const isWhole =

@@ -1,6 +1,7 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import { reconnectEdge, reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
@@ -16,7 +17,6 @@ import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/s
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { succeed } from "#src/core/util/result.ts";
 import { applyProposal } from "./apply-proposal.ts";
 
 type Edit = (design: Design) => CommandResult;
@@ -108,7 +108,7 @@ const nameOf = ({ record }: SketchNode): string => recordName(record);
 const inOrder =
   (edits: readonly Edit[]): Edit =>
   (design) =>
-    edits.reduce<CommandResult>((outcome, edit) => (outcome.ok ? edit(outcome.value) : outcome), succeed(design));
+    applyEach(design, edits, (current, edit) => edit(current));
 
 const setOn = (edges: readonly SketchEdge[], key: string, value: JsonValue): Edit =>
   inOrder(

@@ -5,7 +5,7 @@ import type { Design, DesignNode, Settings } from "#src/core/design/document.ts"
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { type CalibrationStatus, calibrationStatusOf, type LatencyKey } from "#src/core/design/measurements.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
@@ -130,7 +130,7 @@ export class FitDraft {
     });
   }
 
-  #resolve(design: Design, id: string): Readonly<Record<string, unknown>> {
+  #resolve(design: Design, id: string): UnknownRecord {
     const { kind: kindId = "", settings = {} } = design.nodes.get(id) ?? {};
     const kind = this.catalog.get(kindId);
     return kind === undefined || kind.check(settings).length > 0 ? {} : kind.resolve(settings);

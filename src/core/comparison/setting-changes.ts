@@ -1,6 +1,6 @@
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatDistribution, formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { isObject } from "#src/core/util/collections.ts";
+import { isObject, type UnknownRecord } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -10,8 +10,8 @@ type Field = Pick<SettingField, "name" | "title" | "unit" | "defaultValue" | "ch
 /** Describes each changed setting in form order: "1 → 2 instances", "timeout 200 ms → 1 s". */
 export function describeSettingChanges(
   fields: readonly Field[],
-  before: Readonly<Record<string, unknown>>,
-  after: Readonly<Record<string, unknown>>,
+  before: UnknownRecord,
+  after: UnknownRecord,
 ): readonly string[] {
   return fields.flatMap((field) => {
     const [previous, current] = [before, after].map((settings) => settings[field.name] ?? field.defaultValue ?? null);

@@ -17,8 +17,7 @@ export interface Fleet {
   readonly needsSpare: boolean;
   /** With 2 or more, the spare capacity covers a zone instead of an instance. */
   readonly zones: number;
-  /** The total across shards. */
-  readonly standbys: number;
+
   /** True for a stream consumer. */
   readonly isBuffered: boolean;
   /** A partition has one consumer, so more instances would be idle. Infinity unless the user set the partitions. */
@@ -61,7 +60,6 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
     return {
       needsSpare,
       zones,
-      standbys,
       isBuffered,
       maxUseful,
       stationWith,

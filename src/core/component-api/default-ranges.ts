@@ -1,3 +1,4 @@
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { frameworks } from "./deployment/frameworks.ts";
 import type { ComponentKind } from "./kind.ts";
 
@@ -27,7 +28,7 @@ const capacitySpreads = {
 
 export function capacitySpreadOf(
   { id, category, role }: ComponentKind,
-  { productId, model, cpusPerInstance, billing }: Readonly<Record<string, unknown>>,
+  { productId, model, cpusPerInstance, billing }: UnknownRecord,
 ): Spread {
   if (model) return capacitySpreads.model;
   if (productId === "redis" || productId === "valkey")

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import type { SettingError } from "#src/core/design/kind-directory.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { definedFields, getOrCreate, keyBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, keyBy, type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { embeddedCost } from "./cost.ts";
@@ -18,7 +18,7 @@ import { withMeasuredDefaults } from "./service-time-distribution.ts";
 import { withCpuQuota } from "./serving-settings.ts";
 import { applyReliabilitySettings } from "./sla.ts";
 
-function isObject(raw: unknown): raw is Readonly<Record<string, unknown>> {
+function isObject(raw: unknown): raw is UnknownRecord {
   return typeof raw === "object" && raw !== null && !Array.isArray(raw);
 }
 
@@ -193,7 +193,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
 }
 
 /** Lowers a default's or a preset's concurrency to the most that the capacity and latency allow, by Little's law. */
-function fitConcurrency(input: Readonly<Record<string, unknown>>, presets: readonly PresetRow[]): object {
+function fitConcurrency(input: UnknownRecord, presets: readonly PresetRow[]): object {
   // A design stores a copy of its preset's values. One equal value is a coincidence.
   const copied = presets.find(({ settings }) => {
     const equal = Object.keys(settings).filter((key) => settings[key] === input[key]);

@@ -1,3 +1,4 @@
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { applySla } from "./sla.ts";
 
 interface FailureSettings {
@@ -15,7 +16,7 @@ interface FailureSettings {
  */
 export function withFailureDefaults<Settings extends object>(
   settings: Settings,
-  input: Readonly<Record<string, unknown>>,
+  input: UnknownRecord,
   managedSla: number | undefined,
 ): Settings {
   if (!hasFailureSettings(settings)) return settings;

@@ -16,6 +16,7 @@ import type {
 import type { TimeShape } from "#src/core/engine/model/time-shape.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
 import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { ComponentCost, MonthlyUsage } from "./cost.ts";
 import type { Product, SettingValues, Work } from "./deployment/product.ts";
 import type { Deployment } from "./deployment/resolve-deployment.ts";
@@ -343,7 +344,7 @@ export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   /** Returns the validation errors, or an empty array if the settings are valid. */
   check(raw: unknown): readonly SettingError[];
   /** Returns the settings with defaults applied. Throws if `check` fails. */
-  resolve(raw: unknown): Readonly<Record<string, unknown>>;
+  resolve(raw: unknown): UnknownRecord;
   readonly products: readonly Product[];
   /** Null if the component doesn't run on machines that the user chooses. */
   deployment(raw: unknown): Deployment | null;
@@ -369,7 +370,7 @@ export interface Preset {
   readonly title: string;
   /** Titles from earlier releases, which saved text can still contain. */
   readonly formerTitles?: readonly string[];
-  readonly settings: Readonly<Record<string, unknown>>;
+  readonly settings: UnknownRecord;
   /** The source of the preset's values. It must identify any estimates. */
   readonly source: SettingSource;
 }

@@ -1,4 +1,5 @@
 import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 
 /**
@@ -45,7 +46,7 @@ export function partitionedBy(
 }
 
 /** Whether a multi-primary cluster stores each key range on only three nodes, so that more nodes add write capacity. */
-export function splitsRanges({ productId, multiPrimary, instances }: Readonly<Record<string, unknown>>): boolean {
+export function splitsRanges({ productId, multiPrimary, instances }: UnknownRecord): boolean {
   return productId === "cockroachdb" && multiPrimary === true && Number(instances) >= 3;
 }
 

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, type UnknownRecord } from "#src/core/util/collections.ts";
 
 /** How a connection pooler shares its server connections. Sizes are per instance. */
 export interface Pooling {
@@ -16,7 +16,7 @@ const defaultMaxConnections = 100;
 export function serverPoolSize(
   { poolSize }: Pick<Pooling, "poolSize">,
   instances: number,
-  { maxConnections }: Readonly<Record<string, unknown>>,
+  { maxConnections }: UnknownRecord,
 ): number {
   if (poolSize !== null) return poolSize;
   if (typeof maxConnections !== "number") return defaultMaxConnections;

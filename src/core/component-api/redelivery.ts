@@ -1,4 +1,5 @@
 import { optionalQuantity, positiveCount, published, timeoutRange } from "#src/core/design/setting-builders.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 
 export const redeliverySettings = {
   visibilityTimeoutMs: optionalQuantity({
@@ -35,6 +36,6 @@ const productTimeouts = [
 ];
 
 /** Returns a product's own visibility timeout. Unless the user sets one, consumers are assumed to extend it. */
-export function productTimeoutOf({ productId, managedService }: Readonly<Record<string, unknown>>) {
+export function productTimeoutOf({ productId, managedService }: UnknownRecord) {
   return productTimeouts.find(({ product }) => product.test(`${productId} ${managedService}`));
 }

@@ -12,10 +12,11 @@ import {
   settingPath,
 } from "#src/core/design/setting-builders.ts";
 import type { Quorum } from "#src/core/engine/replication/quorum-overlap.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Failover, ReliabilitySpec } from "./kind.ts";
 import { isVendor } from "./prices/vendors.ts";
-import { availabilityBasisOf } from "./visit-programs.ts";
+import { parallelReliability } from "./visit-programs.ts";
 
 type Replication = "asynchronous" | "synchronous";
 
@@ -164,23 +165,14 @@ export function failoverOf(
  * Reliability of parallel instances with standbys. One instance is enough, but a standby serves only after failover.
  */
 export function standbyReliability(
-  settings: {
-    readonly instances: number;
-    readonly standbys: number;
-    readonly mtbfHours: number;
-    readonly mttrMinutes: number;
-  },
+  settings: Parameters<typeof parallelReliability>[0] & { readonly standbys: number },
   source: string,
   slas?: number | readonly number[],
 ): ReliabilitySpec {
   return {
-    mtbfHours: settings.mtbfHours,
-    mttrMinutes: settings.mttrMinutes,
+    ...parallelReliability(settings, source, slas),
     units: settings.instances + settings.standbys,
-    unitsNeeded: 1,
     unitsActive: settings.instances,
-    basis: availabilityBasisOf(settings, slas),
-    source,
   };
 }
 
@@ -236,12 +228,12 @@ export const quorumSettings = v.pipe(
 );
 
 /** Returns the number of replicas that fit: one per instance, unless a serverless product places them itself. */
-export function maxReplicas({ instances, billing }: Readonly<Record<string, unknown>>): number {
+export function maxReplicas({ instances, billing }: UnknownRecord): number {
   return typeof instances === "number" && billing !== "requests" ? instances : Number.POSITIVE_INFINITY;
 }
 
 /** Returns the replication factor in the settings, which can exceed `maxReplicas`. */
-export function configuredReplicas(settings: Readonly<Record<string, unknown>>): number {
+export function configuredReplicas(settings: UnknownRecord): number {
   const { replicas, messageCopies, copies, replicationFactor } = settings;
   return Number(replicas ?? messageCopies ?? copies ?? replicationFactor ?? 1);
 }

@@ -9,6 +9,7 @@ import {
   uniformShape,
 } from "#src/core/engine/latency/time-shapes.ts";
 import type { TimeShape } from "#src/core/engine/model/time-shape.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
@@ -159,10 +160,7 @@ export const neutralSettings: Readonly<Record<string, number>> = {
 };
 
 /** With measured percentiles, turns off the defaults that would add to them. `input` has only the explicit settings. */
-export function withMeasuredDefaults<Parsed extends object>(
-  parsed: Parsed,
-  input: Readonly<Record<string, unknown>>,
-): Parsed {
+export function withMeasuredDefaults<Parsed extends object>(parsed: Parsed, input: UnknownRecord): Parsed {
   if (percentilesOf(asDistribution(input["serviceTimeDistribution"] ?? null)) === null) return parsed;
   const unset = Object.entries(neutralSettings).filter(([name]) => name in parsed && !Object.hasOwn(input, name));
   return { ...parsed, ...Object.fromEntries(unset) };

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { circuitBreakerSchema } from "./circuit-breaker.ts";
 import type { DesignEdge } from "./document.ts";
 import { isPlainRecord } from "./json-value.ts";
@@ -387,10 +387,9 @@ export type EdgeSettingsWithDefaults = {
 
 /** Parses the settings that an edge sets explicitly. Throws if they're invalid. */
 export function edgeSettingsOf(edge: DesignEdge): EdgeSettings {
-  const raw = edge.settings ?? emptySettings;
-  return getOrCreate(parsedSettingsCache, raw, () => v.parse(edgeSettingsSchema, raw));
+  return parseSettings(edge.settings ?? emptySettings);
 }
 
 const emptySettings = {};
 /** Settings objects are immutable, and the analysis rereads them for every design variant. */
-const parsedSettingsCache = new WeakMap<object, EdgeSettings>();
+const parseSettings = memoize((raw: object): EdgeSettings => v.parse(edgeSettingsSchema, raw));

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Design, Position } from "./document.ts";
 import { areaOf, type Box, centerOf, containsPoint, overlaps, rightOf } from "./geometry/box.ts";
@@ -5,7 +6,7 @@ import { sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 
 /** Returns the absolute bounds of every node and annotation. */
-export function itemBoxesOf(design: Design, isContainer: IsContainer): ReadonlyMap<string, Box> {
+export function itemBoxesOf(design: Design, isContainer: IsContainer): BoxesById {
   const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
   return new Map([
     ...nodeBoxes,
@@ -18,7 +19,7 @@ export function itemBoxesOf(design: Design, isContainer: IsContainer): ReadonlyM
  * Returns the smaller items whose center is in a frame annotation. Frames have no children, so this is computed from
  * positions each time. Omits pinned notes, which go with their node.
  */
-export function itemsInFrame(design: Design, boxes: ReadonlyMap<string, Box>, frame: string): readonly string[] {
+export function itemsInFrame(design: Design, boxes: BoxesById, frame: string): readonly string[] {
   const area = boxes.get(frame);
   if (area === undefined || design.annotations.get(frame)?.type !== "frame") return [];
   return [...boxes].flatMap(([id, box]) => {

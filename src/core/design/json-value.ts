@@ -1,4 +1,4 @@
-import { isObject } from "#src/core/util/collections.ts";
+import { isObject, type UnknownRecord } from "#src/core/util/collections.ts";
 import type { JsonValue } from "./document.ts";
 import { limits } from "./limits.ts";
 
@@ -19,7 +19,7 @@ export interface JsonValueError {
  * depth.
  */
 export function cloneJsonRecord(
-  record: Readonly<Record<string, unknown>>,
+  record: UnknownRecord,
   path: readonly (string | number)[],
   errors: JsonValueError[],
 ): Record<string, JsonValue> {

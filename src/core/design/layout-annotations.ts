@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { ascending, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -26,8 +27,6 @@ import { rowGap } from "./node-sizes.ts";
 import { withPlacements } from "./placements.ts";
 import { positionIn } from "./queries.ts";
 
-type Boxes = ReadonlyMap<string, Box>;
-
 /** An annotation this close to a component is about it, in canvas units. */
 const markDistance = 28;
 /** The space between a frame and its contents, in canvas units. The top has twice as much, for the frame's title. */
@@ -39,7 +38,7 @@ const framePadding = 24;
  */
 export function withAnnotationsMoved(before: Design, after: Design, isContainer: IsContainer): Design {
   const [oldBoxes, newBoxes] = [itemBoxesOf(before, isContainer), itemBoxesOf(after, isContainer)];
-  const boundsIn = (boxes: Boxes): Box => boundingBoxOf(lookUpAll(boxes, [...before.nodes.keys()]));
+  const boundsIn = (boxes: BoxesById): Box => boundingBoxOf(lookUpAll(boxes, [...before.nodes.keys()]));
   const [oldBounds, newBounds] = [boundsIn(oldBoxes), boundsIn(newBoxes)];
   const { nodeBoxes: cards, annotations } = sceneOf(before, isContainer);
   const movedBoxes = [...newBoxes].flatMap(([id, box]) => (sameJson(box, oldBoxes.get(id)) ? [] : box));
@@ -91,7 +90,7 @@ function besideDiagram(box: Box, from: Box, to: Box): Box {
   return overlaps(moved, to) ? { ...moved, y: to.y - box.height - spotGap } : moved;
 }
 
-function withFramesRefitted(design: Design, before: Boxes, after: Map<string, Box>): Design {
+function withFramesRefitted(design: Design, before: BoxesById, after: Map<string, Box>): Design {
   const [positions, sizes] = [new Map<string, Position>(), new Map<string, Box>()];
   // Refit inner frames first, because they're contents of the outer ones.
   const frames = [...design.annotations.values()]

@@ -1,9 +1,7 @@
-import { hasKeys, nonEmpty, unique } from "#src/core/util/collections.ts";
+import { hasKeys, nonEmpty, type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isPlainRecord, ownField } from "./json-value.ts";
 import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Object fields that are merged key by key instead of replaced, with the number of nested levels to merge. */
 const mergeDepths: ReadonlyMap<string, number> = new Map([
@@ -35,17 +33,23 @@ export function mergeChangedFields<Item extends object>(
 ): Item {
   return sameJson(current, before)
     ? after
-    : (mergeFields(current as Fields, before as Fields, after as Fields, null, onConflict) as Item);
+    : (mergeFields(
+        current as UnknownRecord,
+        before as UnknownRecord,
+        after as UnknownRecord,
+        null,
+        onConflict,
+      ) as Item);
 }
 
 /** `depth` is the number of nested levels left to merge, or null for a record's top-level fields. */
 function mergeFields(
-  current: Fields,
-  before: Fields,
-  after: Fields,
+  current: UnknownRecord,
+  before: UnknownRecord,
+  after: UnknownRecord,
   depth: number | null,
   onConflict?: () => void,
-): Fields {
+): UnknownRecord {
   const result = new Map(Object.entries(current));
   const set = (key: string, value: unknown) => (value === undefined ? result.delete(key) : result.set(key, value));
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
@@ -76,7 +80,7 @@ function mergeFields(
       continue;
     }
     const keys = depth === null && positionFields.includes(key) ? positionFields : [key];
-    const matches = (other: Fields) =>
+    const matches = (other: UnknownRecord) =>
       keys.every((field) => sameJson(ownField(current, field), ownField(other, field)));
     if (onConflict === undefined || matches(before) || matches(after))
       for (const field of keys) set(field, ownField(after, field));
@@ -85,11 +89,11 @@ function mergeFields(
   return Object.fromEntries(result);
 }
 
-function byId(list: unknown): Fields {
+function byId(list: unknown): UnknownRecord {
   return Object.fromEntries(Array.isArray(list) ? list.map((entry) => [`#${entry.id ?? entry}`, entry]) : []);
 }
 
-function nestedFields(fields: Fields, key: string): Fields {
+function nestedFields(fields: UnknownRecord, key: string): UnknownRecord {
   const value = ownField(fields, key);
   return isPlainRecord(value) ? value : {};
 }

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
 import { type Box, boxAround, expandBox, overlaps, rightOf, type Size, zeroPoint } from "./geometry/box.ts";
@@ -20,7 +21,7 @@ interface Unplaced extends Size {
 }
 
 interface Level {
-  readonly boxes: ReadonlyMap<string, Box>;
+  readonly boxes: BoxesById;
   readonly newNodes: readonly Unplaced[];
   readonly links: readonly LevelLink[];
   /** The minimum x and y inside the container, or null for nodes outside any container. */
@@ -54,7 +55,7 @@ const rowOffsets = [0, ...Array.from({ length: maxRowOffset }, (_, index) => [in
 const maxNeighbors = 4;
 
 /** Places each new node in a grid cell near the nodes that it's connected to. Existing nodes don't move. */
-export function placeInLevel({ boxes, newNodes, links, corner, viewport }: Level): ReadonlyMap<string, Box> {
+export function placeInLevel({ boxes, newNodes, links, corner, viewport }: Level): BoxesById {
   const all = new Map(boxes);
   const placed = new Map<string, Box>();
   const pending = [...newNodes];
@@ -100,11 +101,7 @@ interface NextNode {
  * Picks the next node to place: first a callee of a placed node, then a caller of one, then any other. Ties follow the
  * input order.
  */
-function pickNextNode(
-  pending: readonly Unplaced[],
-  links: readonly LevelLink[],
-  all: ReadonlyMap<string, Box>,
-): NextNode | null {
+function pickNextNode(pending: readonly Unplaced[], links: readonly LevelLink[], all: BoxesById): NextNode | null {
   const candidates = pending.map((node): NextNode => {
     const neighbors = links.flatMap(({ source, target, isAsync }): readonly Neighbor[] => {
       const isCaller = target === node.id;
@@ -159,7 +156,7 @@ function sizeOf({ width, height }: Unplaced): Size {
 /** Approximates the bounds of edge labels: between the two columns, level with the target. */
 function labelBoxes(
   labeledLinks: readonly (LevelLink & { readonly shape: LabelShape | undefined })[],
-  all: ReadonlyMap<string, Box>,
+  all: BoxesById,
 ): readonly Box[] {
   return labeledLinks.flatMap(({ source, target, shape }) => {
     const [from, to] = [all.get(source), all.get(target)];

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { type Box, bottomOf, overlaps, rightOf } from "./geometry/box.ts";
 
 /** Gap between a displaced box and the box that displaced it. */
@@ -9,9 +10,9 @@ const gap = 28;
  * @param grown each container with its box before it grew
  */
 export function resolveOverlaps(
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   grown: readonly { readonly id: string; readonly before?: Box }[],
-): ReadonlyMap<string, Box> {
+): BoxesById {
   const current = new Map(boxes);
   const moved = new Map<string, Box>();
   const queue = [...grown];

@@ -1,9 +1,9 @@
-import { isObject } from "#src/core/util/collections.ts";
+import { isObject, type UnknownRecord } from "#src/core/util/collections.ts";
 import { isPlainRecord } from "./json-value.ts";
 
 /** The structure that a schema describes: an object's entries, an array's item, or a leaf. */
 export type Structure =
-  | { readonly type: "record"; readonly entries: Readonly<Record<string, unknown>> }
+  | { readonly type: "record"; readonly entries: UnknownRecord }
   | { readonly type: "list"; readonly item: unknown }
   | { readonly type: "leaf" };
 

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 
 export interface SettingField {
   readonly name: string;
@@ -210,7 +210,7 @@ export function weights(description: Description) {
   );
 }
 
-const metadataOf = (schema: v.GenericSchema): Readonly<Record<string, unknown>> => v.getMetadata(schema);
+const metadataOf = (schema: v.GenericSchema): UnknownRecord => v.getMetadata(schema);
 
 /**
  * Defines a setting whose default isn't filled in during parsing. `schema` determines the valid values and the form's

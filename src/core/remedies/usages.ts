@@ -7,8 +7,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { connectionUsage } from "./connection-limits.ts";
@@ -46,13 +45,11 @@ export function unitsId(node: string, quotas: readonly VendorQuota[], { setting 
   return quotas.some(({ unitsOf, control }) => !unitsOf && control.setting === setting) ? node : `${node} ${setting}`;
 }
 
-const peakMinimums = new WeakMap<PreparedModel, readonly number[]>();
+const peakMinimumsOf = memoize(minimumUtilizations);
 
 export function createTrial(variant: Variant): Trial {
   const { prepared, load } = variant;
-  const minimum = once(() =>
-    getOrCreate(peakMinimums, prepared, () => minimumUtilizations(prepared)).map((utilization) => utilization * load),
-  );
+  const minimum = once(() => peakMinimumsOf(prepared).map((utilization) => utilization * load));
   const solvedUtilizations = (): readonly number[] => {
     const isOverloaded = minimum().some(saturates);
     return prepared.model.stations.map((station, index) => {

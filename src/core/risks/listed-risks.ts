@@ -1,6 +1,7 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { type Severity, severities } from "#src/core/results/finding.ts";
-import { ascending, descending, getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { ascending, descending, groupBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { isOverload, openRisks } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 
@@ -12,22 +13,21 @@ export interface RiskEntry extends Risk {
   readonly ownImpact?: string;
 }
 
-const entriesCache = new WeakMap<readonly Risk[], readonly RiskEntry[]>();
-
 /**
  * Returns the open risks in rank order, with one entry for each problem. Every list and count of a design's risks
  * starts here. The same input returns the same array.
  */
 export function listedRisks(findings?: readonly Risk[]): readonly RiskEntry[] {
-  const risks = openRisks(findings);
-  return getOrCreate(entriesCache, risks, () => {
-    const problems = [...groupBy(risks, (risk) => problemOf(causeOf(risk, risks) ?? risk)).values()];
-    // A few single points of failure are separate decisions. More of them are one pattern.
-    const singles = risks.filter(isSinglePoint);
-    const keyOf = (risk: Risk) => (singles.length <= maxNamedRisks && singles.includes(risk) ? risk : patternOf(risk));
-    return [...groupBy(problems, ([first]) => first && keyOf(first)).values()].flatMap(toEntry);
-  });
+  return entriesOf(openRisks(findings));
 }
+
+const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
+  const problems = [...groupBy(risks, (risk) => problemOf(causeOf(risk, risks) ?? risk)).values()];
+  // A few single points of failure are separate decisions. More of them are one pattern.
+  const singles = risks.filter(isSinglePoint);
+  const keyOf = (risk: Risk) => (singles.length <= maxNamedRisks && singles.includes(risk) ? risk : patternOf(risk));
+  return [...groupBy(problems, ([first]) => first && keyOf(first)).values()].flatMap(toEntry);
+});
 
 export const membersOf = (entry: RiskEntry): readonly Risk[] => entry.members ?? [entry];
 

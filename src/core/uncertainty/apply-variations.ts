@@ -4,6 +4,7 @@ import type { Design, DesignNode, Settings } from "#src/core/design/document.ts"
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { hasServicePercentiles, scalePercentilesToTiming } from "#src/core/design/service-percentiles.ts";
 import type { InputReference } from "#src/core/results/likely-ranges.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 
 export interface Variation {
   readonly input: InputReference;
@@ -73,7 +74,7 @@ function withConsistentLatency(before: DesignNode, after: DesignNode, catalog: C
 }
 
 /** NaN if the component type lacks either setting. */
-function serviceMsOf({ concurrency, capacityPerSecond }: Readonly<Record<string, unknown>>): number {
+function serviceMsOf({ concurrency, capacityPerSecond }: UnknownRecord): number {
   return typeof concurrency === "number" && typeof capacityPerSecond === "number"
     ? (concurrency / capacityPerSecond) * 1000
     : Number.NaN;

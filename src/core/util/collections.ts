@@ -177,8 +177,11 @@ export function filterKeys<Value>(
   return Object.fromEntries(Object.entries(record).filter(([key]) => keep(key)));
 }
 
+/** An object whose fields haven't been validated. */
+export type UnknownRecord = Readonly<Record<string, unknown>>;
+
 /** Returns true for arrays too. */
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isObject(value: unknown): value is UnknownRecord {
   return typeof value === "object" && value !== null;
 }
 

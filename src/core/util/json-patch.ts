@@ -1,4 +1,4 @@
-import { isObject } from "./collections.ts";
+import { isObject, type UnknownRecord } from "./collections.ts";
 
 /**
  * The changes to a JSON value. An object lists the patches of its changed keys or indices, a one-item array wraps a
@@ -6,7 +6,7 @@ import { isObject } from "./collections.ts";
  */
 export type JsonPatch = string | number | boolean | null | readonly [unknown] | { readonly [key: string]: JsonPatch };
 
-type Container = Readonly<Record<string, unknown>>;
+type Container = UnknownRecord;
 
 /** Returns undefined if the values are equal. Subtrees that they share by identity cost nothing to compare. */
 export function diffJson(before: unknown, after: unknown): JsonPatch | undefined {

@@ -27,7 +27,7 @@ const keyOf = ({ type, id }: MeasurementTarget): string => `${type} ${id}`;
 
 /** Prefers the requested target, and then what the user is looking at. Null if nothing can be measured. */
 export function initialTargetOf(session: Session, requested: MeasurementTarget | undefined): MeasurementTarget | null {
-  const { design, selectedNodes } = session.store.getState();
+  const { design, selectedNodes } = session.getState();
   const ui = uiStore(session);
   const inspected = ui.get(settingsRequestSlice);
   const journeyOf = (id: string | null) => ({ type: "journey", id: id ?? "" }) as const;

@@ -1,7 +1,7 @@
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import type { Guide } from "./alignment.ts";
@@ -49,9 +49,9 @@ export interface CanvasState {
   /** The part of the design that `nodes` and `edges` show. */
   readonly groups: CollapsedView;
   /** Absolute boxes of all nodes, in canvas units. */
-  readonly boxes: ReadonlyMap<string, Box>;
+  readonly boxes: BoxesById;
   /** Absolute boxes of the removed items that a version comparison shows. */
-  readonly removedBoxes: ReadonlyMap<string, Box>;
+  readonly removedBoxes: BoxesById;
   /** While a database is expanded, `nodes` and `boxes` differ from the stored positions. */
   readonly expansion: Expansion | null;
   readonly routes: Routes;

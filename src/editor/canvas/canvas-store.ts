@@ -6,7 +6,7 @@ import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
-import { centerOf, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, centerOf, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -111,7 +111,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   let isAxisLocked = false;
 
   /** Returns the boxes that edges are routed around. */
-  function getObstacles(boxes: ReadonlyMap<string, Box>): ReadonlyMap<string, Box> {
+  function getObstacles(boxes: BoxesById): BoxesById {
     const { nodes, annotations } = groups.design;
     const obstacles = new Map<string, Box>();
     for (const [id, box] of boxes) {
@@ -123,7 +123,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   }
 
   function sync(): void {
-    const { design: whole, selectedNodes, selectedEdges } = session.store.getState();
+    const { design: whole, selectedNodes, selectedEdges } = session.getState();
     const design = withLiveTables(displayedDesign(session), catalog, whole);
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
@@ -225,7 +225,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     if (frame === 0 && sizes.length > 0) frame = requestAnimationFrame(flushMoves);
     const selections = changes.filter((change) => change.type === "select");
     if (selections.length === 0) return;
-    const { selectedNodes, selectedEdges } = session.store.getState();
+    const { selectedNodes, selectedEdges } = session.getState();
     session.select(applySelectionChanges(selectedNodes, selections), selectedEdges);
   }
 
@@ -295,7 +295,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     changeNodes,
     changeEdgeSelection(changes) {
       if (changes.length === 0) return;
-      const { selectedNodes, selectedEdges } = session.store.getState();
+      const { selectedNodes, selectedEdges } = session.getState();
       const all = changes.flatMap((change) => withMergedEdges(session, [change.id]).map((id) => ({ ...change, id })));
       session.select(selectedNodes, applySelectionChanges(selectedEdges, all));
     },

@@ -1,7 +1,6 @@
 import type { Design, Position } from "#src/core/design/document.ts";
-import { containsPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, containsPoint } from "#src/core/design/geometry/box.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { ancestorsOf, anchorChainOf } from "#src/core/design/queries.ts";
 
@@ -11,7 +10,7 @@ import { ancestorsOf, anchorChainOf } from "#src/core/design/queries.ts";
  */
 export function containerAt(
   design: Design,
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   isContainer: IsContainer,
   point: Position,
   excluded: Iterable<string> = [],
@@ -35,11 +34,7 @@ export function containerAt(
   return found;
 }
 
-export function collapsedGroupAt(
-  { members }: CollapsedView,
-  boxes: ReadonlyMap<string, Box>,
-  point: Position,
-): string | null {
+export function collapsedGroupAt({ members }: CollapsedView, boxes: BoxesById, point: Position): string | null {
   for (const id of members.keys()) {
     const box = boxes.get(id);
     if (box !== undefined && containsPoint(box, point)) return id;

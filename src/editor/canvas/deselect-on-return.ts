@@ -5,10 +5,10 @@ import type { CanvasTools } from "./canvas-context.ts";
  * covers the caller's handle, and an attempt to draw a second connection moves the first one.
  */
 export function deselectOnReturn({ canvas, session }: CanvasTools, caller: string): void {
-  const { selectedEdges } = session.store.getState();
+  const { selectedEdges } = session.getState();
   if (selectedEdges.size === 0) return;
   const unsubscribe = canvas.subscribe(({ hovered }, before) => {
-    const isStillSelected = session.store.getState().selectedEdges === selectedEdges;
+    const isStillSelected = session.getState().selectedEdges === selectedEdges;
     if (isStillSelected && (hovered !== caller || before.hovered === caller)) return;
     unsubscribe();
     if (isStillSelected) session.select([], []);

@@ -1,6 +1,6 @@
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
-import { centerOf, expandBox, overlaps } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, centerOf, expandBox, overlaps } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { gridGap } from "#src/core/design/place-in-container.ts";
 import { connectedNodeIds } from "#src/core/design/queries.ts";
@@ -35,7 +35,7 @@ export function stepOf(direction: Direction): Position {
  */
 export function findNeighborInDirection(
   design: Design,
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   from: string,
   direction: Direction,
 ): string | null {

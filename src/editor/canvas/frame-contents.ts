@@ -1,21 +1,21 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Design } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
-import { type Box, offsetBetween, translate } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, offsetBetween, translate } from "#src/core/design/geometry/box.ts";
 import { isLocked } from "#src/core/design/queries.ts";
 import { excluding, findById } from "#src/core/util/collections.ts";
 import { outermost } from "./containers.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 
 /** Returns the items that move with a frame annotation. Locked items stay in place. */
-export function findFrameContents(design: Design, boxes: ReadonlyMap<string, Box>, frame: string): readonly string[] {
+export function findFrameContents(design: Design, boxes: BoxesById, frame: string): readonly string[] {
   return outermost(design, itemsInFrame(design, boxes, frame)).filter((id) => !isLocked(design, id));
 }
 
 /** Returns the contents of all dragged frames, without duplicates or items that are dragged directly. */
 export function findDraggedFrameContents(
   design: Design,
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   dragged: readonly string[],
 ): readonly string[] {
   const inside = dragged.flatMap((id) => findFrameContents(design, boxes, id));

@@ -1,6 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { offsetBetween } from "#src/core/design/geometry/box.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { type BoxesById, offsetBetween } from "#src/core/design/geometry/box.ts";
 
 /** Boxes count as having moved as a group if their movements differ by at most this many canvas units. */
 const tolerance = 1;
@@ -12,7 +11,7 @@ const minMovedFraction = 0.75;
  * Returns true if the diagram was rearranged, as by auto layout: nearly all boxes moved, and by different offsets. The
  * viewport then no longer shows the same items.
  */
-export function isRearranged(before: ReadonlyMap<string, Box>, after: ReadonlyMap<string, Box>): boolean {
+export function isRearranged(before: BoxesById, after: BoxesById): boolean {
   if (before.size < 2 || before.size !== after.size) return false;
   let first: Position | null = null;
   let isUniformOffset = true;

@@ -1,6 +1,6 @@
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { containsBox, containsPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, containsBox, containsPoint } from "#src/core/design/geometry/box.ts";
 
 /**
  * Returns the node that a dropped note or image is pinned to, or null. An image that surrounds the whole node is a
@@ -8,7 +8,7 @@ import { containsBox, containsPoint } from "#src/core/design/geometry/box.ts";
  */
 export function findPinTarget(
   design: Design,
-  obstacles: ReadonlyMap<string, Box>,
+  obstacles: BoxesById,
   dropped: { readonly id: string; readonly box: Box | undefined },
   point: Position,
 ): string | null {

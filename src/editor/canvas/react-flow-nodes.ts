@@ -2,7 +2,7 @@ import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
-import { zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationLayer, layers } from "#src/core/design/geometry/scene.ts";
@@ -222,7 +222,7 @@ export function descriptionId(id: string): string {
  * Returns absolute boxes in canvas units. `nodes` must be in `flowNodesOf` order. Unchanged boxes keep their object
  * identity to avoid rerenders.
  */
-export function boxesOf(nodes: readonly FlowNode[], before?: ReadonlyMap<string, Box>): Map<string, Box> {
+export function boxesOf(nodes: readonly FlowNode[], before?: BoxesById): Map<string, Box> {
   const boxes = new Map<string, Box>();
   for (const { id, parentId, position, width = 0, height = 0 } of nodes) {
     const parent = parentId === undefined ? undefined : boxes.get(parentId);

@@ -14,6 +14,7 @@ import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, bottomOf, offsetBetween, rightOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isEditable } from "#src/editor/session/actions.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { closeSettings, resumeInspector } from "#src/editor/shared/show-settings.ts";
@@ -163,7 +164,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
     const readModifiers = (event: MouseEvent | ReactTouchEvent) => {
       // Only a click removes an item from the selection, because Shift also locks a drag to an axis.
       const mayDragSelection =
-        event.type !== "click" && session.store.getState().selectedNodes.has(itemIdAt(event.target) ?? "");
+        event.type !== "click" && session.getState().selectedNodes.has(itemIdAt(event.target) ?? "");
       const multiSelectionActive = extendsSelection(event) && !mayDragSelection;
       if (flowStore.getState().multiSelectionActive !== multiSelectionActive)
         flowStore.setState({ multiSelectionActive });
@@ -181,7 +182,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
     };
     const openMenu = (event: MouseEvent | globalThis.MouseEvent, on: Extract<OpenMenu["on"], { id: string }>) => {
       event.preventDefault();
-      const { selectedNodes, selectedEdges } = session.store.getState();
+      const { selectedNodes, selectedEdges } = session.getState();
       if (!selectedNodes.has(on.id) && !selectedEdges.has(on.id))
         session.select(on.type === "node" ? [on.id] : [], on.type === "edge" ? withMergedEdges(session, [on.id]) : []);
       canvas.setState({ menu: { point: clientPoint(event), on } });
@@ -229,11 +230,11 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         const asCopy = event.altKey && !isFrame(node);
         canvas.endDrag(point, node.id, asCopy);
         // Move keyboard focus to the duplicate.
-        const [first] = session.store.getState().selectedNodes;
+        const [first] = session.getState().selectedNodes;
         if (asCopy && first !== undefined) focusItem(first);
       },
       onNodeDoubleClick: (event: MouseEvent, { id, type, data }: FlowNode) => {
-        if (session.store.getState().saveState.state === "read-only") return;
+        if (!isEditable(session)) return;
         // When zoomed out, the whole title is near the border.
         const isOnTitle = isWithin(event.target, "[data-group-title]");
         if (
@@ -248,7 +249,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (!("type" in data.record) || data.record.type !== "freehand") canvas.setState({ renaming: id });
       },
       onEdgeDoubleClick: (_event: MouseEvent, { id }: FlowEdge) => {
-        if (session.store.getState().saveState.state !== "read-only") canvas.setState({ renaming: id });
+        if (isEditable(session)) canvas.setState({ renaming: id });
       },
       onNodeContextMenu: (event: MouseEvent, { id }: FlowNode) => openMenu(event, { type: "node", id }),
       onEdgeContextMenu: (event: MouseEvent, { id }: FlowEdge) => openMenu(event, { type: "edge", id }),
@@ -274,14 +275,13 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (isWithin(event.target, "button")) return;
         resumeInspector(session);
         // React Flow ignores a click on an item that is already selected.
-        const { selectedNodes, selectedEdges } = session.store.getState();
+        const { selectedNodes, selectedEdges } = session.getState();
         if (selectedNodes.has(id) && selectedNodes.size + selectedEdges.size > 1) session.select([id], []);
       },
       // Double-clicking empty canvas adds text at that point.
       onDoubleClick: (event: MouseEvent) => {
         const isPane = event.target instanceof Element && event.target.classList.contains("react-flow__pane");
-        if (isPane && session.store.getState().saveState.state !== "read-only")
-          addAnnotationAt(tools, "text", view.toCanvas(clientPoint(event)));
+        if (isPane && isEditable(session)) addAnnotationAt(tools, "text", view.toCanvas(clientPoint(event)));
       },
     };
   }, [tools, flowStore, setIsAutoPanEnabled]);
@@ -293,7 +293,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
  */
 function applyToolAt(tools: CanvasTools, point: Position, keepTool: boolean): boolean {
   const { canvas, session } = tools;
-  const { tool } = session.store.getState();
+  const { tool } = session.getState();
   const nodeSpec = pendingComponent(tool);
   if (nodeSpec !== null) {
     if (!dropOnDatabase(tools, nodeSpec.kind, point)) placeNode(tools, nodeSpec, point);

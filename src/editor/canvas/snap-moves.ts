@@ -1,6 +1,6 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { align, type Guide } from "./alignment.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
@@ -11,7 +11,7 @@ const snapDistance = 5;
 
 interface SnapContext {
   readonly nodes: readonly FlowNode[];
-  readonly boxes: ReadonlyMap<string, Box>;
+  readonly boxes: BoxesById;
   readonly guides: readonly Guide[];
 }
 

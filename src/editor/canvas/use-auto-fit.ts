@@ -1,9 +1,10 @@
 import { useLayoutEffect } from "react";
-import { type Box, containsBox, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, type BoxesById, containsBox, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { callAll } from "#src/core/util/listeners.ts";
+import { isEditable } from "#src/editor/session/actions.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice, typedNodesSlice, typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -73,7 +74,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
       }),
       tools.canvas.subscribe((state, previous) => {
         // Aligning or distributing a selection leaves the view alone.
-        if (viewId !== openViewId() || tools.session.store.getState().selectedNodes.size > 1) return;
+        if (viewId !== openViewId() || tools.session.getState().selectedNodes.size > 1) return;
         if (
           state.boxes !== previous.boxes &&
           !tools.canvas.isDragging() &&
@@ -105,7 +106,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
 
 function switchViewport(tools: CanvasTools, leftId?: string, openedId?: string): void {
   const { session, view } = tools;
-  const { design, selectedNodes } = session.store.getState();
+  const { design, selectedNodes } = session.getState();
   const viewports = uiStore(session).get(viewportsSlice);
   if (isFitted(tools) || (leftId && !design.views.has(leftId))) viewports.delete(leftId);
   else viewports.set(leftId, view.viewport());
@@ -114,7 +115,7 @@ function switchViewport(tools: CanvasTools, leftId?: string, openedId?: string):
   else fitDiagram(tools, maxAutoZoom, true);
   // By then, the bars have changed, and so has the selection if a link to a hidden component caused the switch.
   requestAnimationFrame(() => {
-    const selected = session.store.getState().selectedNodes;
+    const selected = session.getState().selectedNodes;
     if (isFitted(tools)) refit(tools, true);
     else if (selected !== selectedNodes) revealItems(tools, selected);
   });
@@ -156,7 +157,7 @@ function fitBounds(tools: CanvasTools, bounds: Box, maxZoom: number, isInstant: 
 
 /** A reader on a small touch screen needs legible names more than the whole diagram. */
 function isTouchViewer({ session }: CanvasTools): boolean {
-  return session.store.getState().saveState.state === "read-only" && matchMedia(smallTouchScreenQuery).matches;
+  return !isEditable(session) && matchMedia(smallTouchScreenQuery).matches;
 }
 
 function viewOfClients(tools: CanvasTools, bounds: Box, area: Box): Viewport {
@@ -195,7 +196,7 @@ function refit(tools: CanvasTools, isInstant: boolean): void {
     fitDiagram(tools, viewport.zoom);
     return;
   }
-  const selection = boundsOfItems(tools, session.store.getState().selectedNodes);
+  const selection = boundsOfItems(tools, session.getState().selectedNodes);
   if (selection !== null) view.revealOrFit(withCardOverhang(selection));
 }
 
@@ -209,7 +210,7 @@ function isSameViewport(first: Viewport, second: Viewport): boolean {
   return distanceBetween(second, first) < 1 && Math.abs(first.zoom - second.zoom) < 0.001;
 }
 
-function componentBoxes({ nodes, boxes }: CanvasState): ReadonlyMap<string, Box> {
+function componentBoxes({ nodes, boxes }: CanvasState): BoxesById {
   const result = new Map<string, Box>();
   for (const { id, type } of nodes) {
     const box = boxes.get(id);

@@ -87,7 +87,7 @@ export function exportActions(session: Session): readonly Action[] {
       // Printing waits for the rest of the analysis, so it's available as soon as the tiles are.
       disabledReason: (state) => (state.headline !== null && state.redaction === null ? null : requireAnalysis(state)),
     }),
-    exportAction((exporters) => exporters.copyDescription(session.store.getState()), {
+    exportAction((exporters) => exporters.copyDescription(session.getState()), {
       id: "export-copy-words",
       name: "Copy description",
       keywords: ["export", "clipboard", "prompt"],

@@ -56,7 +56,7 @@ export function openSubject(session: Session, sequence = openSequence(session)):
 
 /** Limits the open diagram to the selected items, if there are any. */
 function selectedSubject(session: Session): ImageSubject {
-  const { diagram, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.getState();
   const subject = openSubject(session);
   return subject.sequence ? subject : { ...subject, selection: cropToSelection(diagram, selectedNodes) };
 }
@@ -129,7 +129,7 @@ export async function copyDescription(state: SessionState): Promise<ExportMessag
 
 /** Copies the diagram as a fenced Mermaid block, which GitHub renders in READMEs, issues, and pull requests. */
 export async function copyForGitHub(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
-  const { design, diagram, report } = session.store.getState();
+  const { design, diagram, report } = session.getState();
   const text = sequence === null ? writeMermaid(diagram, catalog, report) : writeMermaidSequence(design, sequence);
   if (text === null) return "This design is too large for Mermaid. Export an SVG instead.";
   await requireClipboard().writeText(toFencedBlock(text));
@@ -221,7 +221,7 @@ export function renderDiagramSvg(
 
 async function renderSession(session: Session, subject: ImageSubject): Promise<string> {
   const answers = subject.diagram.shown?.view.scenario ? await waitForAnswers(session) : undefined;
-  return renderDiagramSvg(session.store.getState(), preferences.getState().image, subject, answers);
+  return renderDiagramSvg(session.getState(), preferences.getState().image, subject, answers);
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

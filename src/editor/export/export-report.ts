@@ -45,7 +45,7 @@ async function downloadReport(
 
 /** Copies page one of the report, with the diagram as a flowchart. */
 export async function copySummary(session: Session): Promise<ExportMessage> {
-  const initial = reportContextOf(session.store.getState());
+  const initial = reportContextOf(session.getState());
   if (initial === null) return "";
   startTopActions(session);
   const summary = waitForState(session, ({ backing }) => backing.progress === null).then((state) =>

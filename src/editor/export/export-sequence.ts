@@ -16,7 +16,7 @@ import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequ
 export function selectedSequence(session: Session): JourneySequence | null {
   const journeyId = uiStore(session).get(selectedJourneySlice);
   if (journeyId === null) return null;
-  const state = session.store.getState();
+  const state = session.getState();
   const report = shouldShowMetrics(state) && state.reportRevision === state.modelRevision ? state.report : null;
   return findById(report?.journeys, journeyId)?.flow?.sequence ?? traceSequence(state.design, catalog, journeyId);
 }

@@ -59,22 +59,22 @@ function currentAnswers(state: SessionState): SavedAnswers | undefined {
 }
 
 function startUnlessCurrent(session: Session, query: BackgroundAnalysisQuery): void {
-  if (currentResult(session.store.getState(), query) === undefined) session.startBackgroundAnalysis(query);
+  if (currentResult(session.getState(), query) === undefined) session.startBackgroundAnalysis(query);
 }
 
 export async function waitForAnswers(session: Session): Promise<SavedAnswers | undefined> {
-  startUnlessCurrent(session, { type: "answers", load: session.store.getState().load });
+  startUnlessCurrent(session, { type: "answers", load: session.getState().load });
   return currentAnswers(await waitForState(session, ({ answers }) => answers.progress === null));
 }
 
 /** Starts the only slow analysis that page one needs, unless its result is current. */
 export function startTopActions(session: Session): void {
-  startUnlessCurrent(session, queryFor("backing", session.store.getState()));
+  startUnlessCurrent(session, queryFor("backing", session.getState()));
 }
 
 /** Starts the analyses that the report still needs. Call the returned function when the report is no longer needed. */
 export function startReportAnalyses(session: Session, isFull: boolean): () => void {
-  const state = session.store.getState();
+  const state = session.getState();
   const { load, whatIfEffects } = state;
   const context = reportContextOf(state);
   startTopActions(session);
@@ -116,7 +116,7 @@ export async function waitForReport(session: Session, isFull: boolean, maxWaitMs
     ...(maxWaitMs === undefined ? [] : [new Promise((resolve) => setTimeout(resolve, maxWaitMs))]),
   ]);
   release();
-  return session.store.getState();
+  return session.getState();
 }
 
 export function waitForState({ store }: Session, predicate: (state: SessionState) => boolean): Promise<SessionState> {

@@ -20,6 +20,7 @@ import type {
 import { type CalibrationStatus, calibrationStatusOf } from "#src/core/design/measurements.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { chooseHosting, chooseMachine, chooseProduct } from "#src/core/editing/deployment-commands.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
@@ -29,7 +30,7 @@ export interface SettingsForm {
   readonly fields: readonly SettingField[];
   readonly values: Settings;
   /** Includes the defaults that follow from a product or hosting. */
-  readonly resolved?: Readonly<Record<string, unknown>>;
+  readonly resolved?: UnknownRecord;
   readonly onFocusChange?: (name: string | null) => void;
   /** Marks the settings whose values were set by inference. */
   readonly guessed?: Guesses | undefined;

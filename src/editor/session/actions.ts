@@ -76,6 +76,10 @@ export function requireEditable(state: SessionState): string | null {
   return state.saveState.state === "read-only" ? "This design is read-only." : null;
 }
 
+export function isEditable({ store }: Session): boolean {
+  return requireEditable(store.getState()) === null;
+}
+
 function requireDeletable(state: SessionState): string | null {
   const isEmpty = state.selectedNodes.size + state.selectedEdges.size === 0;
   const hasSharedItems = [...state.selectedNodes, ...state.selectedEdges].some(
@@ -93,7 +97,7 @@ export function requireAnalysis({ report, redaction }: SessionState): string | n
 
 /** Returns the actions that need only the session, not the canvas, files, or other UI. */
 export function sessionActions(session: Session): readonly Action[] {
-  const getState = session.store.getState;
+  const getState = session.getState;
   return [
     {
       id: "undo",

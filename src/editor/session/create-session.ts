@@ -214,6 +214,7 @@ export function createSession(options: SessionOptions): Session {
   return {
     ...clipboard,
     store,
+    getState,
     getDesign: () => getState().design,
     getDiagram: () => getState().diagram,
     openView,

@@ -182,6 +182,7 @@ export interface SessionState extends BackgroundAnalysisStates {
 
 export interface Session {
   readonly store: StoreApi<SessionState>;
+  getState(): SessionState;
   /** Returns the current design without subscribing to it. */
   getDesign(): Design;
   getDiagram(): Design;

@@ -64,7 +64,7 @@ function changeLabel(key: StyleKey, option: StyleOption): string {
 }
 
 export function styleSelection(session: Session, key: StyleKey, option: StyleOption): void {
-  const { selectedNodes, selectedEdges } = session.store.getState();
+  const { selectedNodes, selectedEdges } = session.getState();
   const ids = [...selectedNodes, ...selectedEdges];
   session.runOrNotify(changeLabel(key, option), withShapeGrowth(setStyle), {
     ids,
@@ -77,7 +77,7 @@ export function styleSelection(session: Session, key: StyleKey, option: StyleOpt
 export function styleActions(session: Session): readonly Action[] {
   function createAction(key: StyleKey, option: StyleOption): Action {
     const choiceIn = (state: SessionState) => styleChoiceOf(selectedItems(state), key);
-    const isOn = (): boolean => choiceIn(session.store.getState())?.current === option;
+    const isOn = (): boolean => choiceIn(session.getState())?.current === option;
     const formerLabel = option === null ? "Remove highlight" : `Highlight in ${option}`;
     return {
       id: `${key === "color" ? "highlight" : `style-${key.toLowerCase()}`}-${option ?? "none"}`,

@@ -13,10 +13,10 @@ export function EditorProvider({ editor, children }: { readonly editor: OpenEdit
       enter: session.enterField,
       leave: session.leaveField,
       checkpoint: session.checkpointField,
-      getDraft: (key) => session.store.getState().drafts.get(key),
+      getDraft: (key) => session.getState().drafts.get(key),
       setDraft: session.setDraft,
       version() {
-        const { design, canRedo, saveState } = session.store.getState();
+        const { design, canRedo, saveState } = session.getState();
         // Return null while redo is available. Otherwise, fields would reapply their unsaved text and clear the redo
         // stack.
         return canRedo || saveState.state === "read-only" ? null : design;

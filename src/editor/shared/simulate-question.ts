@@ -28,7 +28,7 @@ export function findBlocker(design: Design, question: WhatIfQuestion): string | 
 export async function simulateQuestion(session: Session): Promise<void> {
   const open = uiStore(session).get(openQuestionSlice);
   if (open === null) return simulate(session);
-  const { design, answer: analysis } = session.store.getState();
+  const { design, answer: analysis } = session.getState();
   const saved = open.isEdited ? undefined : design.scenarios.get(open.savedId ?? "");
   const question = saved === undefined ? open.question : questionOf(saved);
   const blocker = findBlocker(design, question);

@@ -32,7 +32,7 @@ export function simulate(
   effects: readonly ScenarioEffect[] = [],
   { recoveryMs = 0, speed = 1, ...labels }: SimulateOptions = {},
 ): void {
-  const { design, report, load } = session.store.getState();
+  const { design, report, load } = session.getState();
   const blocker = uiStore(session).get(simulationBlockerSlice);
   if (blocker !== null) {
     session.notify("info", blocker);
@@ -113,15 +113,15 @@ function changeAtPlayhead(
 }
 
 function play(session: Session, config: SimulationConfig): void {
-  const before = session.store.getState().simulation;
+  const before = session.getState().simulation;
   session.simulate(config);
-  const run = session.store.getState().simulation;
+  const run = session.getState().simulation;
   if (run !== null && run !== before) playbackCommands(session).show(run);
 }
 
 /** Returns the run that the canvas shows, or null if it shows the analysis. */
 export function shownRun(session: Session): SimulationRun | null {
-  return findRun(session.store.getState(), uiStore(session).get(playbackSlice).run);
+  return findRun(session.getState(), uiStore(session).get(playbackSlice).run);
 }
 
 /** Selects a value from the run that the canvas shows. Returns null if it shows the analysis. */

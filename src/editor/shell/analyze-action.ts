@@ -15,7 +15,7 @@ export function analyzeAction(
 ): Action {
   // On a small touch screen, the pane covers the diagram, so only its tabs open it.
   const hasTabBar = (): boolean => matchMedia(smallTouchScreenQuery).matches;
-  const isOn = (): boolean => shouldShowMetrics(session.store.getState()) && (isPaneShown || hasTabBar());
+  const isOn = (): boolean => shouldShowMetrics(session.getState()) && (isPaneShown || hasTabBar());
   return {
     id: "figures",
     name: "Analyze",

@@ -119,7 +119,7 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
 
 /** Opens the records of the selected component if they suit its type, or else those of the whole design. */
 function showRecords(session: Session, setting: "entities" | "endpoints", fitOf: (node: DesignNode) => OwnerFit): void {
-  const { design, selectedNodes } = session.store.getState();
+  const { design, selectedNodes } = session.getState();
   const [id = ""] = selectedNodes;
   const node = selectedNodes.size === 1 ? design.nodes.get(id) : undefined;
   if (node !== undefined && fitOf(node) === "usual") showSettings(session, "nodes", id, setting);

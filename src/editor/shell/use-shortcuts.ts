@@ -31,7 +31,7 @@ export function useShortcuts(): void {
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || isComposing(event)) return;
-      const found = findAction(actionStore.getState().actions, event, session.store.getState());
+      const found = findAction(actionStore.getState().actions, event, session.getState());
       if (found === null || isDialogOpen()) return;
       const { action, shortcut } = found;
       if (isTextInput(event.composedPath()[0]) && !globalShortcuts.has(shortcut)) return;
@@ -42,7 +42,7 @@ export function useShortcuts(): void {
       event.preventDefault();
       const reason = isHidden
         ? `To use “${action.name}”, switch to Diagram.`
-        : action.disabledReason(session.store.getState());
+        : action.disabledReason(session.getState());
       if (reason === null) action.run();
       else if (!event.repeat && shortcut !== "Escape") session.notify("info", reason);
     }

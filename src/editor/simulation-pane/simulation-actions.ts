@@ -75,7 +75,7 @@ function failureAction(
       return unavailableReason(session, state) ?? (typeof failure === "string" ? failure : null);
     },
     run() {
-      const failure = findFailure(session.store.getState(), command, forMs);
+      const failure = findFailure(session.getState(), command, forMs);
       if (typeof failure !== "string") apply(failure);
     },
   };
@@ -157,7 +157,7 @@ export function injectionActions(session: Session): readonly Action[] {
       group: "tools",
       keywords: ["simulation", "repair"],
       run() {
-        const target = selectedTarget(session.store.getState());
+        const target = selectedTarget(session.getState());
         const hasFailed = shownRun(session)?.effects.some((effect) => effect.target === target) === true;
         recover(session, hasFailed ? target : null);
       },

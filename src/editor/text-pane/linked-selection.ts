@@ -18,7 +18,7 @@ export function markRanges(className: string, items: readonly { readonly at: Tex
 /** Selects the cursor's item on the canvas, and marks the occurrences of the canvas's selection. */
 export function linkedSelection(session: Session): Extension {
   function occurrences({ state }: EditorView): TextView["items"] {
-    const { selectedNodes, selectedEdges } = session.store.getState();
+    const { selectedNodes, selectedEdges } = session.getState();
     return state.field(textViewField).items.filter(({ id }) => selectedNodes.has(id) || selectedEdges.has(id));
   }
 

@@ -20,7 +20,7 @@ export interface OpenQuestion {
 
 /** The model revision that last outdated the answers. Saving or renaming a question doesn't. */
 export const answerRevisionSlice = defineSlice<number>((session) => {
-  let basis = session.store.getState();
+  let basis = session.getState();
   session.store.subscribe((state) => {
     if (state.modelRevision === basis.modelRevision) return;
     const { scenarios } = basis.design;
@@ -54,7 +54,7 @@ export function showQuestion(
   const ui = uiStore(session);
   const serial = (ui.get(openQuestionSlice)?.serial ?? 0) + 1;
   if (ui.get(playbackSlice).run !== null) playbackCommands(session).close();
-  session.showPage(tabOfPage(session.store.getState().requestedPage?.page ?? "overview"));
+  session.showPage(tabOfPage(session.getState().requestedPage?.page ?? "overview"));
   if (question.type === "growth") changePlanSettings(session, { mode: "steps", load: question.multiple });
   ui.set(openQuestionSlice, { question, serial, ...options });
 }
@@ -62,7 +62,7 @@ export function showQuestion(
 /** Opens the plan that sizes today's architecture for the load on the slider. */
 export function showCapacityPlan(session: Session): void {
   showQuestion(session, { type: "growth", multiple: uiStore(session).get(planSettingsSlice).load });
-  changePlanSettings(session, { mode: "instances", instancesLoad: session.store.getState().load });
+  changePlanSettings(session, { mode: "instances", instancesLoad: session.getState().load });
 }
 
 export function updateOpenQuestion(session: Session, changes: Partial<OpenQuestion>): void {

@@ -32,7 +32,7 @@ interface PlaybackState {
 
 interface Playback {
   getState(): PlaybackState;
-  subscribe(listener: () => void): () => void;
+
   /** Follows a run that has just started. */
   show(run: SimulationRun): void;
   /** Ends the live simulation, if any, and shows the analysis again. */
@@ -101,13 +101,13 @@ export function playbackCommands(session: Session): Playback {
   const setState = (changes: Partial<PlaybackState>): void => ui.set(playbackSlice, { ...getState(), ...changes });
 
   function displayedRun(): SimulationRun | null {
-    return findRun(session.store.getState(), getState().run);
+    return findRun(session.getState(), getState().run);
   }
 
   function moveTo(atMs: number, changes: Partial<PlaybackState> = {}): void {
     const run = displayedRun();
     if (run === null) return;
-    const { design, report } = session.store.getState();
+    const { design, report } = session.getState();
     const context = { edges: design.edges, analyzedBottleneck: report === null ? null : bottleneckOf(report) };
     const previous = getState().live ?? undefined;
     const live = run.points.length === 0 ? null : liveStateAt(run.points, run.eventLog, atMs, previous, context);
@@ -139,7 +139,7 @@ export function playbackCommands(session: Session): Playback {
 
   return {
     getState,
-    subscribe: (listener) => ui.subscribe(playbackSlice, listener),
+
     show(run) {
       const { fixedDesign } = run.config;
       setState({ ...closedState, ...speedState(run.speed), run: run.number, isLive: true, fixedDesign });
@@ -147,7 +147,7 @@ export function playbackCommands(session: Session): Playback {
     close() {
       setState(closedState);
       // Finishing keeps the run's traces, if it has any.
-      if (session.store.getState().simulation?.points.length === 0) session.stopSimulation();
+      if (session.getState().simulation?.points.length === 0) session.stopSimulation();
       else session.controlSimulation({ type: "finish" });
     },
     seek(atMs) {

@@ -1,12 +1,12 @@
 import { type ParseErrorCode, printParseErrorCode, visit } from "jsonc-parser";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { SourceFile } from "./graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
 import { createLineCounter } from "./line-counter.ts";
 
-export type JsonRecord = Readonly<Record<string, unknown>>;
+export type JsonRecord = UnknownRecord;
 
 const emptyRecord: JsonRecord = {};
 

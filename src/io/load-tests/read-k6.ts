@@ -1,4 +1,4 @@
-import { maxOf } from "#src/core/util/collections.ts";
+import { maxOf, type UnknownRecord } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../import/json-source.ts";
 import { ReadError } from "../import/read-error.ts";
 import { varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
@@ -9,7 +9,7 @@ import { itemForRun, SampleLog } from "./sample-log.ts";
 import { findNumber, jsonRecordsOf, linesOf, parseDate, parseDuration, toNumber } from "./scan-text.ts";
 
 /** The values of each metric and submetric, such as "http_req_duration{name:login}". */
-type Metrics = Map<string, Readonly<Record<string, unknown>>>;
+type Metrics = Map<string, UnknownRecord>;
 
 /** A scenario in the console's header. Times are in seconds, and `rate` is the peak, or NaN in a closed loop. */
 type Scenario = Readonly<Record<"rate" | "start" | "end", number> & { hasStages: boolean }>;

@@ -5,7 +5,7 @@ import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
 import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { type Box, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
+import { type Box, type BoxesById, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
 import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelFont } from "#src/core/design/geometry/label-shapes.ts";
@@ -17,7 +17,7 @@ import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
 interface EdgeContext {
   readonly routes: ReadonlyMap<string, EdgeRoute>;
-  readonly cards: ReadonlyMap<string, Box>;
+  readonly cards: BoxesById;
   readonly decorationsOf: (id: string) => CardDecorations;
   /** The boxes that labels avoid. */
   readonly obstacles: readonly Box[];

@@ -14,7 +14,7 @@ import type { Annotation, Design, Position } from "#src/core/design/document.ts"
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { fitAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { expandBox } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, expandBox } from "#src/core/design/geometry/box.ts";
 import {
   type CardDecorations,
   decorationBoxes,
@@ -122,7 +122,7 @@ export function renderSvg(
 
 /** Positions are in canvas units. */
 export interface DrawnDiagram extends Pick<DrawnEdges, "labels" | "omittedLabels"> {
-  readonly cards: ReadonlyMap<string, Box>;
+  readonly cards: BoxesById;
 
   /** The SVG elements. */
   readonly body: string;

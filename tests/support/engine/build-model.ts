@@ -111,7 +111,6 @@ export class ModelBuilder {
       edge: this.edgeIds.length - 1,
       routine,
       networkMs: 0,
-      payloadBytes: 0,
       timeoutMs: null,
       retries: 0,
       backoffMs: 0,

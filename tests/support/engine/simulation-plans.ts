@@ -61,7 +61,6 @@ const defaultStation: Omit<Station, "node"> = {
 
 const defaultCall: Omit<CallSite, "edge" | "routine"> = {
   networkMs: 0,
-  payloadBytes: 0,
   timeoutMs: null,
   retries: 0,
   backoffMs: 0,

@@ -63,7 +63,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const right = maxOf(participants, ({ box }) => rightOf(box), available ?? minDiagramWidth);
   const xOf = (nodeIds: readonly string[]): number => byKey.get(nodeIds.join())?.x ?? Number.NaN;
 
-  const stack = new RowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
+  const stack = createRowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
   stack.addRows(range.start, Math.min(range.end, syncCount));
   const handler = (usual.length === 1 && request?.to) || [sequence.source];
   const addCall = isEditable ? { x: xOf(handler), y: stack.advance(32) + 17, callerId: handler[0] ?? "" } : null;
@@ -172,83 +172,71 @@ interface Columns {
 }
 
 /** Stacks rows and their frames from top to bottom. */
-class RowStack {
-  readonly rows = new Map<number, SequenceRow>();
+function createRowStack(design: Design, list: RowList, times: RowLatencies, columns: Columns, top: number) {
+  const rows = new Map<number, SequenceRow>();
   /** Inner frames come first. */
-  readonly frames: SequenceFrame[] = [];
-  readonly #branches = new Map<FrameContent, { readonly y: number; readonly title: TextBlock | null }[]>();
-  readonly #design: Design;
-  readonly #list: RowList;
-  readonly #times: RowLatencies;
-  readonly #columns: Columns;
-  #y: number;
-
-  constructor(design: Design, list: RowList, times: RowLatencies, columns: Columns, top: number) {
-    this.#design = design;
-    this.#list = list;
-    this.#times = times;
-    this.#columns = columns;
-    this.#y = top;
-  }
+  const closedFrames: SequenceFrame[] = [];
+  const openBranches = new Map<FrameContent, { readonly y: number; readonly title: TextBlock | null }[]>();
+  let nextY = top;
 
   /** Reserves a height and returns its top. */
-  advance(height: number): number {
-    this.#y += height;
-    return this.#y - height;
+  function advance(height: number): number {
+    nextY += height;
+    return nextY - height;
   }
 
-  addRows(start: number, end: number): void {
-    for (const [index, row] of [...this.#list.rows.entries()].slice(start, end)) {
-      const frames = this.#list.frames.filter((frame) => covers(frame, index));
-      for (const frame of frames.toReversed()) this.#openBranch(frame, row, index);
-      this.#addRow(row, index, frames);
-      for (const frame of frames) if (index === Math.min(frame.end, end) - 1) this.#closeFrame(frame);
+  function addRows(start: number, end: number): void {
+    for (const [index, row] of [...list.rows.entries()].slice(start, end)) {
+      const frames = list.frames.filter((frame) => covers(frame, index));
+      for (const frame of frames.toReversed()) openBranch(frame, row, index);
+      addRow(row, index, frames);
+      for (const frame of frames) if (index === Math.min(frame.end, end) - 1) closeFrame(frame);
     }
   }
 
-  contentBoxes(): readonly Box[] {
-    const rowBoxes = [...this.rows.values()].flatMap(({ labelBlock, chips, arrow: { fromX, toX, y } }) => [
+  function contentBoxes(): readonly Box[] {
+    const rowBoxes = [...rows.values()].flatMap(({ labelBlock, chips, arrow: { fromX, toX, y } }) => [
       ...[labelBlock, ...chips].map(({ box }) => box),
       { x: Math.min(fromX, toX) - 10, y, width: Math.abs(toX - fromX) + 20, height: 0 },
     ]);
-    return [...rowBoxes, ...this.frames.map(({ box }) => box)];
+    return [...rowBoxes, ...closedFrames.map(({ box }) => box)];
   }
 
-  #openBranch(frame: FrameContent, row: RowContent, index: number): void {
-    const isFirst = index === Math.max(frame.start, this.#columns.range.start);
+  function openBranch(frame: FrameContent, row: RowContent, index: number): void {
+    const isFirst = index === Math.max(frame.start, columns.range.start);
     const branch = frame.branches.find((each) => covers(each, index));
     if (branch === undefined || (!isFirst && branch.start !== index)) return;
     const text = branch.title || (isFirst ? (frame.branches[0]?.title ?? "") : "");
-    const y = this.advance(text === "" ? 3 : 20) + 2;
-    const title = text === "" ? null : textBlock(text, sequenceFonts.title, this.#columns.xOf(row.from) + 10, y + 5);
-    appendTo(this.#branches, frame, { y, title });
+    const y = advance(text === "" ? 3 : 20) + 2;
+    const title = text === "" ? null : textBlock(text, sequenceFonts.title, columns.xOf(row.from) + 10, y + 5);
+    appendTo(openBranches, frame, { y, title });
   }
 
-  #closeFrame(frame: FrameContent): void {
-    const branches = this.#branches.get(frame) ?? [];
+  function closeFrame(frame: FrameContent): void {
+    const branches = openBranches.get(frame) ?? [];
     const [y = 0, ...dividers] = branches.map((branch) => branch.y);
     const titles = branches.flatMap(({ title }) => title ?? []);
-    const boxes = [...this.contentBoxes().filter((box) => box.y > y), ...titles.map(({ box }) => box)];
-    const x = Math.max(this.#columns.left - 2, minOf(boxes, (box) => box.x) - 6);
-    const box = { x, y, width: maxOf(boxes, rightOf) + 6 - x, height: this.advance(6) + 2 - y };
-    this.frames.push({ type: frame.type, box, titles, dividers });
+    const boxes = [...contentBoxes().filter((box) => box.y > y), ...titles.map(({ box }) => box)];
+    const x = Math.max(columns.left - 2, minOf(boxes, (box) => box.x) - 6);
+    const box = { x, y, width: maxOf(boxes, rightOf) + 6 - x, height: advance(6) + 2 - y };
+    closedFrames.push({ type: frame.type, box, titles, dividers });
   }
 
-  #addRow(row: RowContent, index: number, frames: readonly FrameContent[]): void {
-    const { left, right, xOf, isEditable } = this.#columns;
+  function addRow(row: RowContent, index: number, frames: readonly FrameContent[]): void {
+    const { left, right, xOf, isEditable } = columns;
     const { step, hops, parentKey, number, label, isAfterResponse } = row;
-    const active = this.#list.activations.filter((span) => covers(span, index));
-    const activeXs = active.map(({ start }) => xOf(this.#list.rows[start]?.to ?? []));
+    const active = list.activations.filter((span) => covers(span, index));
+    const activeXs = active.map(({ start }) => xOf(list.rows[start]?.to ?? []));
     const sides = { left: left + 6 * frames.length, right: right + 6 - 6 * frames.length };
     const placed = placeRow(
       row,
-      { ...sides, top: this.#y, fromX: xOf(row.from), toX: xOf(row.to), activeXs },
+      { ...sides, top: nextY, fromX: xOf(row.from), toX: xOf(row.to), activeXs },
       isEditable,
     );
-    const height = maxOf(placed.chips, ({ box }) => bottomOf(box) + 2, placed.arrow.y + 11) - this.#y;
-    const latency = this.#times.latencies[index] ?? null;
+    const height = maxOf(placed.chips, ({ box }) => bottomOf(box) + 2, placed.arrow.y + 11) - nextY;
+    const latency = times.latencies[index] ?? null;
     const context = frames.map(({ branches }) => branches.find((each) => covers(each, index))?.title || "In parallel");
-    this.rows.set(index, {
+    rows.set(index, {
       ...placed,
       key: step.key,
       parentKey,
@@ -257,12 +245,14 @@ class RowStack {
       copies: step.copies,
       hops: hops.map(({ call }) => call),
       label,
-      spokenText: describeRow(this.#design, row, context, latency),
+      spokenText: describeRow(design, row, context, latency),
       isAfterResponse,
       latency,
-      box: { x: 0, y: this.advance(height), width: 0, height },
+      box: { x: 0, y: advance(height), width: 0, height },
     });
   }
+
+  return { rows, frames: closedFrames, advance, addRows, contentBoxes };
 }
 
 function describeRow(design: Design, row: RowContent, context: readonly string[], latency: RowLatency | null): string {

@@ -136,7 +136,6 @@ export function edgeTransitProgram(
  * retries, and circuit breaker.
  */
 export const unprotectedCall = {
-  payloadBytes: 0,
   timeoutMs: null,
   retries: 0,
   backoffMs: 0,

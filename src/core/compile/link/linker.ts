@@ -11,7 +11,6 @@ import { getOrCreate } from "#src/core/util/collections.ts";
 import type { CompiledDesign, Solver } from "../compiled-design.ts";
 import { closedPopulationOf } from "../journey-rates.ts";
 import { journeyPeakRate, shortBurstsOf } from "../peak-rates.ts";
-import { payloadSizeOf, payloadsOf } from "../resolve/batches.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { callsOnPath } from "../resolve/call-paths.ts";
 import type { CallLinker, PlanContext } from "../resolve/call-plan.ts";
@@ -354,7 +353,7 @@ export function linkDesign(
         callIndex: edge.callIndex,
         routine,
         networkMs,
-        payloadBytes: payloadSizeOf(edge, routines[routine]).total * payloadsOf(routines[routine]),
+
         timeoutMs: delivery ? null : edge.timeoutMs,
         retries: delivery ? 0 : edge.retries,
         backoffMs: edge.backoffMs,

@@ -111,7 +111,7 @@ export function applicableEdges(
     if (edge.condition === "read") return context.operation === "read";
     if (edge.condition === "write") return context.operation === "write";
     if (context.operation === "write" && edge.condition === "hit") {
-      if (!edges.some(({ cache, operation }) => cache?.node.id === edge.of && operation === "read")) return false;
+      if (!readsCacheOf(edge, edges)) return false;
     }
     if (operationOver(edge, context.operation) === "write") {
       if (edge.target.kind.role === "replica") return false;
@@ -182,8 +182,7 @@ function planMixedOperations(applicable: readonly ResolvedEdge[], context: PlanC
   return edges.flatMap((edge): readonly ResolvedEdge[] => {
     if (!isCacheCondition(edge.condition)) return [edge];
     const always = { ...edge, condition: "always" } as const;
-    const isCacheRead = edges.some(({ cache, operation }) => cache?.node.id === edge.of && operation === "read");
-    if (isCacheRead) return [edge.operation === "write" && edge.conditionInferred ? always : edge];
+    if (readsCacheOf(edge, edges)) return [edge.operation === "write" && edge.conditionInferred ? always : edge];
     if (edge.condition === "hit" || (context.operation === "read" && !edge.conditionInferred)) return [];
     return edge.operation === "read" || callerWritesTo(edge, edges, context) ? [always] : [];
   });
@@ -392,4 +391,9 @@ export function withFallbacks(
     return { op: "fallback", attempt: tried, otherwise };
   }, attempt);
   return isOptional || fallbacks.at(-1)?.optional === true ? ignoreFailure(backed) : backed;
+}
+
+/** Whether one of the calls reads the cache that the edge's condition refers to. */
+function readsCacheOf({ of }: ResolvedEdge, calls: readonly ResolvedEdge[]): boolean {
+  return calls.some(({ cache, operation }) => cache?.node.id === of && operation === "read");
 }

@@ -3,7 +3,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/document.ts";
 import { formatReplicaSetName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
-import { filterKeys } from "#src/core/util/collections.ts";
+import { filterKeys, type UnknownRecord } from "#src/core/util/collections.ts";
 import { drawnReaders, hasDrawnStandby, replicatedShards, withoutReplacedStandbys } from "./replica-topology.ts";
 import type { Catalog, ResolvedNode } from "./resolved-design.ts";
 
@@ -65,7 +65,7 @@ export function replicationEdge(databaseId: string): DesignEdge {
   return { id: replicationEdgeId(databaseId), source: databaseId, target: replicaSetId(databaseId) };
 }
 
-export function replicasPerShardOf(settings: Readonly<Record<string, unknown>> | undefined): number {
+export function replicasPerShardOf(settings: UnknownRecord | undefined): number {
   return Number(settings?.["replicasPerShard"] ?? 0);
 }
 

@@ -6,6 +6,7 @@ import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts
 import { isShape } from "#src/core/design/style/shapes.ts";
 import type { CacheConfig, ComputedCache } from "#src/core/engine/caching/cache-config.ts";
 import type { CircuitBreaker } from "#src/core/engine/model/analysis-model.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
 export type Catalog = ReadonlyMap<string, ComponentKind>;
@@ -16,7 +17,7 @@ export interface ResolvedNode {
   readonly index: number;
   readonly kind: ComponentKind;
   readonly rawSettings: unknown;
-  readonly settings: Readonly<Record<string, unknown>>;
+  readonly settings: UnknownRecord;
   /** Capacity and service time settings. For a container, they describe the cores that its child nodes share. */
   readonly serving: ServingSettings | null;
   readonly expectations: EdgeHints;

@@ -1,9 +1,9 @@
 import { byDefinition, type SettingSource } from "#src/core/design/setting-builders.ts";
-import { filterKeys, findById } from "#src/core/util/collections.ts";
+import { filterKeys, findById, type UnknownRecord } from "#src/core/util/collections.ts";
 import type { Preset, PresetRow } from "../kind.ts";
 import { productName } from "../product-name.ts";
 
-export type SettingValues = Readonly<Record<string, unknown>>;
+export type SettingValues = UnknownRecord;
 
 export type Workload = "light" | "typical" | "heavy";
 

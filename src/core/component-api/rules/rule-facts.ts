@@ -5,6 +5,7 @@ import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/d
 import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Role } from "../visit-context.ts";
 
 /** The design and its metrics at the current load, as input to risk rules. Values match the analysis report. */
@@ -47,7 +48,7 @@ export interface NodeFacts {
   /** The node as defined in the file, without defaults. */
   readonly definition: DesignNode;
   /** Settings with defaults applied. */
-  readonly settings: Readonly<Record<string, unknown>>;
+  readonly settings: UnknownRecord;
   isSet(setting: string): boolean;
   /** Returns the settings that give the node at least this many instances, and leave an auto count automatic. */
   settingsForCount(count: number): Settings;

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { descending, idsOf, minBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
@@ -87,13 +88,7 @@ export const resizeAndAdopt: Command<ResizeArgs & { readonly kinds: KindDirector
   return result.ok ? updateContainment(result.value, { ids: [args.id], kinds }) : result;
 };
 
-function findContainerAt(
-  design: Design,
-  boxes: ReadonlyMap<string, Box>,
-  kinds: KindDirectory,
-  id: string,
-  box: Box,
-): string | null {
+function findContainerAt(design: Design, boxes: BoxesById, kinds: KindDirectory, id: string, box: Box): string | null {
   const center = centerOf(box);
   const inside = new Set([id, ...descendantsOf(design, id)]);
   const isArea = kinds.isContainer(design.nodes.get(id)?.kind ?? "") || design.annotations.get(id)?.type === "frame";

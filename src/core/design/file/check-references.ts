@@ -1,4 +1,5 @@
 import { safeParse } from "valibot";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { parseZoneId } from "../ids.ts";
@@ -25,7 +26,7 @@ import {
  * content, edge settings, routes, entities, and endpoints may reference records that weren't copied.
  */
 export function checkReferences(
-  file: Readonly<Record<string, unknown>>,
+  file: UnknownRecord,
   kinds: KindDirectory,
   errors: ValidationErrorList,
   scope: "design" | "fragment" = "design",
@@ -104,7 +105,7 @@ export function checkLinks(
   for (const { key, target, noun } of optionalLinks[table]) checkReference(record, key, ids[target], noun, errors);
 }
 
-function recordsOf(file: Readonly<Record<string, unknown>>, table: string, path: Path = []): RawRecord[] {
+function recordsOf(file: UnknownRecord, table: string, path: Path = []): RawRecord[] {
   const rows: unknown = ownField(file, table);
   if (!Array.isArray(rows)) return [];
   return rows.flatMap((fields: unknown, index) =>

@@ -1,5 +1,5 @@
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
@@ -40,8 +40,6 @@ function parseFieldAmount(text: string, field: Parameters<typeof parseAmount>[1]
   return result.kind === "value" ? result.value : null;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** Common aliases for record keys, by table. An alias applies only if the canonical key is absent. */
 const keyAliases: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map([
   ["nodes", { type: "kind", label: "name", color: "highlight" }],
@@ -68,14 +66,14 @@ const numericEdgeKeys = new Set(edgeNumberSettings);
  * model. Doesn't mutate the input, and unchanged values keep their object identity.
  */
 export function normalizeDesign(
-  file: Fields,
+  file: UnknownRecord,
   kinds: KindDirectory,
   isStored = false,
-): { readonly value: Fields; readonly warnings: readonly InputWarning[] } {
+): { readonly value: UnknownRecord; readonly warnings: readonly InputWarning[] } {
   const warnings = new WarningList();
   const numericKeysByKind = new Map<string, ReadonlySet<string>>();
 
-  function normalizeFile(file: Fields): Fields {
+  function normalizeFile(file: UnknownRecord): UnknownRecord {
     const normalized = mapValues(withoutEmptyValues(file), (key, value) => {
       if (key === "requirements" && isPlainRecord(value))
         return parseNumbers(withoutEmptyValues(value), numericRequirementKeys, [key]);
@@ -116,7 +114,7 @@ export function normalizeDesign(
     });
   }
 
-  function resolveAliases(record: Fields, names: Readonly<Record<string, string>>, path: Path): Fields {
+  function resolveAliases(record: UnknownRecord, names: Readonly<Record<string, string>>, path: Path): UnknownRecord {
     const presentAliases = Object.keys(names).filter((name) => Object.hasOwn(record, name));
     const resolved = presentAliases.filter((name) => !Object.hasOwn(record, names[name] ?? name));
     if (resolved.length === 0) return record;
@@ -126,7 +124,7 @@ export function normalizeDesign(
     );
   }
 
-  function resolveKind(node: Fields, path: Path): Fields {
+  function resolveKind(node: UnknownRecord, path: Path): UnknownRecord {
     const kind = ownField(node, "kind");
     if (typeof kind !== "string" || kinds.has(kind)) return node;
     const [resolved, other] = kinds.findByAlias(kind);
@@ -135,14 +133,14 @@ export function normalizeDesign(
     return { ...node, kind: resolved };
   }
 
-  function numericKeysOf(table: string, record: Fields): ReadonlySet<string> {
+  function numericKeysOf(table: string, record: UnknownRecord): ReadonlySet<string> {
     const kind = record["kind"];
     if (table === "edges") return numericEdgeKeys;
     if (table !== "nodes" || typeof kind !== "string") return new Set();
     return getOrCreate(numericKeysByKind, kind, () => new Set(kinds.numericSettings(kind)));
   }
 
-  function parseNumbers(record: Fields, names: ReadonlySet<string>, path: Path): Fields {
+  function parseNumbers(record: UnknownRecord, names: ReadonlySet<string>, path: Path): UnknownRecord {
     return mapValues(record, (key, value) => {
       if (typeof value !== "string" || !names.has(key)) return value;
       const number = parseFieldNumber(key, value);
@@ -155,7 +153,7 @@ export function normalizeDesign(
   }
 
   /** No SLO uses a percentile below 1, so a value such as 0.99 is a fraction and means p99. */
-  function normalizePercentile(target: Fields, path: Path): Fields {
+  function normalizePercentile(target: UnknownRecord, path: Path): UnknownRecord {
     const percentile = target["percentile"];
     if (typeof percentile !== "number" || percentile <= 0 || percentile >= 1) return target;
     const resolved = roundToDigits(percentile * 100, 12);
@@ -172,7 +170,7 @@ function isPair(value: unknown): value is readonly [string, string] {
 
 /** Generates missing IDs from the array index, such as "e1", and skips any ID that is already used in `tables`. */
 function withGeneratedIds(value: unknown, prefix: string, tables: readonly unknown[]): unknown {
-  const lacksId = (record: unknown): record is Fields => isPlainRecord(record) && !Object.hasOwn(record, "id");
+  const lacksId = (record: unknown): record is UnknownRecord => isPlainRecord(record) && !Object.hasOwn(record, "id");
   if (!Array.isArray(value) || !value.some(lacksId)) return value;
   const records = tables.flatMap((table): readonly unknown[] => (Array.isArray(table) ? table : []));
   const usedIds = new Set(records.map((record) => (isPlainRecord(record) ? record["id"] : undefined)));
@@ -187,7 +185,7 @@ function withGeneratedIds(value: unknown, prefix: string, tables: readonly unkno
 }
 
 /** Removes null values and blank names. */
-function withoutEmptyValues(record: Fields): Fields {
+function withoutEmptyValues(record: UnknownRecord): UnknownRecord {
   const isEmpty = (key: string, value: unknown) =>
     value === null || (key === "name" && typeof value === "string" && value.trim() === "");
   const entries = Object.entries(record);
@@ -196,7 +194,7 @@ function withoutEmptyValues(record: Fields): Fields {
 }
 
 /** Maps a record's values. Returns the same object if no value changes. */
-function mapValues(record: Fields, transform: (key: string, value: unknown) => unknown): Fields {
+function mapValues(record: UnknownRecord, transform: (key: string, value: unknown) => unknown): UnknownRecord {
   let clone: Record<string, unknown> | null = null;
   for (const [key, value] of Object.entries(record)) {
     const next = transform(key, value);

@@ -1,45 +1,41 @@
 import { lastInteger } from "#src/core/util/numbers.ts";
 
 /** Builds a string from pieces of a source string and maps output offsets back to source offsets. */
-class RewrittenText {
-  readonly #source: string;
-  readonly #pieces: string[] = [];
+function createRewrittenText(source: string) {
+  const pieces: string[] = [];
   /** Output and source offsets of each piece that isn't contiguous with the previous piece in the source. */
-  readonly #jumps: { readonly at: number; readonly source: number }[] = [];
-  #length = 0;
-  #next = -1;
+  const jumps: { readonly at: number; readonly source: number }[] = [];
+  let length = 0;
+  let next = -1;
 
-  constructor(source: string) {
-    this.#source = source;
-  }
-
-  copy(from: number, to: number): void {
-    this.#add(this.#source.slice(from, to), from);
-    this.#next = to;
+  function copy(from: number, to: number): void {
+    add(source.slice(from, to), from);
+    next = to;
   }
 
   /** Appends `text` as the replacement for the source text at offset `from`. */
-  replace(from: number, text: string): void {
-    this.#add(text, from);
-    this.#next = -1;
+  function replace(from: number, text: string): void {
+    add(text, from);
+    next = -1;
   }
 
-  #add(text: string, source: number): void {
+  function add(text: string, from: number): void {
     if (text === "") return;
-    if (source !== this.#next) this.#jumps.push({ at: this.#length, source });
-    this.#pieces.push(text);
-    this.#length += text.length;
+    if (from !== next) jumps.push({ at: length, source: from });
+    pieces.push(text);
+    length += text.length;
   }
 
-  toString(): string {
-    return this.#pieces.join("");
+  function toText(): string {
+    return pieces.join("");
   }
 
-  sourceOffset(offset: number): number {
-    const jump =
-      this.#jumps[lastInteger(0, this.#jumps.length - 1, (index) => (this.#jumps[index]?.at ?? 0) <= offset)];
-    return jump === undefined ? offset : Math.min(this.#source.length, jump.source + offset - jump.at);
+  function sourceOffset(offset: number): number {
+    const jump = jumps[lastInteger(0, jumps.length - 1, (index) => (jumps[index]?.at ?? 0) <= offset)];
+    return jump === undefined ? offset : Math.min(source.length, jump.source + offset - jump.at);
   }
+
+  return { copy, replace, toText, sourceOffset };
 }
 
 /** Nonstandard JSON syntax that the parser accepts. The values appear verbatim in the warning. */
@@ -96,7 +92,7 @@ export function repairJson(input: string): RepairedJson {
   /** For each quote style, the offset up to which no closing quote exists. This avoids rescanning a line. */
   const unclosedUntil = new Map<string, number>();
   let depth = 0;
-  const out = new RewrittenText(source);
+  const out = createRewrittenText(source);
 
   if (span.isFenced) extensions.add("a code fence");
   else if (span.start > 0) extensions.add("surrounding text");
@@ -109,7 +105,7 @@ export function repairJson(input: string): RepairedJson {
     if (commentEnd > unicodeSpaceEnd) extensions.add("comments");
     at = commentEnd > at ? commentEnd : writeToken(at);
   }
-  return { text: out.toString(), sourceOffset: (offset) => out.sourceOffset(offset), extensions: [...extensions] };
+  return { text: out.toText(), sourceOffset: out.sourceOffset, extensions: [...extensions] };
 
   function replace(from: number, text: string, extension: JsonExtension): void {
     out.replace(from, text);

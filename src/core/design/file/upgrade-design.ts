@@ -1,3 +1,4 @@
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { currentVersion } from "../design-schema.ts";
 import { isPlainRecord } from "../json-value.ts";
@@ -11,7 +12,7 @@ interface UpgradeStep {
   /** The input version. The step outputs version `from + 1`. */
   readonly from: number;
   /** A pure function that returns a new object. The input hasn't been validated yet. */
-  readonly upgrade: (file: Readonly<Record<string, unknown>>) => Record<string, unknown>;
+  readonly upgrade: (file: UnknownRecord) => Record<string, unknown>;
 }
 
 /** One step for each earlier version, in order. The list is empty because version 1 is the current version. */
@@ -31,7 +32,7 @@ const releasedChain: UpgradeChain = { current: currentVersion, steps: upgradeSte
 export function upgradeToCurrent(
   raw: unknown,
   chain: UpgradeChain = releasedChain,
-): Result<Readonly<Record<string, unknown>>, ValidationError> {
+): Result<UnknownRecord, ValidationError> {
   if (!isPlainRecord(raw))
     return shapeError([], `The document is ${describeValue(raw)}.`, 'an object with "format": "plimsoll"');
   if (!Object.hasOwn(raw, "format")) return shapeError([], '"format" is missing.', 'the string "plimsoll"', "format");
@@ -56,8 +57,7 @@ export function upgradeToCurrent(
       expected: `version ${chain.current} or earlier`,
     });
   }
-  let file: Readonly<Record<string, unknown>> =
-    version === rawVersion && format === raw["format"] ? raw : { ...raw, format, version };
+  let file: UnknownRecord = version === rawVersion && format === raw["format"] ? raw : { ...raw, format, version };
   for (const step of chain.steps) {
     if (step.from >= version) file = { ...step.upgrade(file), version: step.from + 1 };
   }

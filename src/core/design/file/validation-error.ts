@@ -1,3 +1,4 @@
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Problem } from "../document.ts";
 import { limits } from "../limits.ts";
 
@@ -6,7 +7,7 @@ export type Path = readonly (string | number)[];
 /** An unvalidated record from a file. Any field may be missing or have the wrong type. */
 export interface RawRecord {
   readonly path: Path;
-  readonly fields: Readonly<Record<string, unknown>>;
+  readonly fields: UnknownRecord;
 }
 
 /** A validation error that hasn't been mapped to a line and column yet. */

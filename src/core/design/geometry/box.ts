@@ -9,6 +9,8 @@ export interface Box {
   readonly height: number;
 }
 
+export type BoxesById = ReadonlyMap<string, Box>;
+
 export function overlaps(first: Box, second: Box): boolean {
   return (
     first.x < second.x + second.width &&

@@ -2,7 +2,7 @@ import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Color, LineStyle, Shape, Side } from "../style/style.ts";
-import { type Box, bottomOf, centerOf, pointBox, rightOf } from "./box.ts";
+import { type Box, type BoxesById, bottomOf, centerOf, pointBox, rightOf } from "./box.ts";
 
 /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
 export type StrokeStyle = "solid" | "dashed" | "double" | "dotted";
@@ -87,7 +87,7 @@ const maxJogToStraighten = 26;
 const minLongSide = { x: 130, y: 240 } as const;
 
 /** Assigns each edge its pinned sides, or else facing ones. Skips an edge if either box is missing. */
-export function assignSides(boxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): readonly SidedEdge[] {
+export function assignSides(boxes: BoxesById, edges: readonly EdgeEnds[]): readonly SidedEdge[] {
   return edges.flatMap((edge) => {
     const source = boxes.get(edge.source);
     const target = boxes.get(edge.target);

@@ -4,6 +4,7 @@ import type { Position } from "../document.ts";
 import type { LineStyle, Shape, Side } from "../style/style.ts";
 import {
   type Box,
+  type BoxesById,
   centerOf,
   type LineSegment,
   manhattanDistance,
@@ -57,7 +58,7 @@ export interface EdgeRoute {
  * @param isPreview Skips obstacle avoidance for speed, so lines can overlap.
  */
 export function routeEdges(
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   edges: readonly EdgeEnds[],
   groups: readonly Box[] = [],
   isPreview = false,

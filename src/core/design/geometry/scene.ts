@@ -6,7 +6,7 @@ import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { annotationSize } from "./annotation-text.ts";
 import type { Box, LineSegment } from "./box.ts";
-import { zeroPoint } from "./box.ts";
+import { type BoxesById, zeroPoint } from "./box.ts";
 import { collapsedViewOf } from "./collapsed-view.ts";
 import { arrowBoxes, arrowRoute } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
@@ -17,9 +17,9 @@ export interface Scene {
   /** The whole design, with missing positions filled in. */
   readonly design: Design;
   /** The cards of components and of collapsed groups. */
-  readonly nodeBoxes: ReadonlyMap<string, Box>;
+  readonly nodeBoxes: BoxesById;
   /** Nodes and notes that edges must route around. */
-  readonly obstacles: ReadonlyMap<string, Box>;
+  readonly obstacles: BoxesById;
   /** Expanded containers, sorted outermost first. */
   readonly containers: readonly { readonly id: string; readonly box: Box; readonly depth: number }[];
   /** All annotations that have a position. */

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
@@ -15,7 +16,7 @@ const costs = { swapped: 110, merged: 25, split: 30 } as const;
  * Snaps the cards to the columns and rows of the diagram that they were imported from, and returns preferences that
  * preserve that arrangement. Cards that aren't in the diagram go on its left. Returns null if most cards aren't.
  */
-export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<string, Box>): GridPreferences | null {
+export function assignDrawnCells(graph: GridGraph, sourceBoxes: BoxesById): GridPreferences | null {
   const cards = graph.items.filter(isCard);
   const drawn = cards.flatMap((card): readonly DrawnCard[] => {
     const box = sourceBoxes.get(card.node.id);

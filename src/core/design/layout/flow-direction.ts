@@ -1,6 +1,7 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, Position } from "../document.ts";
-import { type Box, bottomOf, rightOf } from "../geometry/box.ts";
+import { bottomOf, rightOf } from "../geometry/box.ts";
 import { touchesShape } from "../style/shapes.ts";
 
 export type FlowDirection = "right" | "down";
@@ -12,7 +13,7 @@ export function endpointsInLayoutOrder(design: Design, edge: DesignEdge): readon
 }
 
 /** Returns the way that each connection leads on each axis: 1 for right or down, -1 for back, and 0 for neither. */
-export function headingsOf(design: Design, boxes: ReadonlyMap<string, Box>): readonly Position[] {
+export function headingsOf(design: Design, boxes: BoxesById): readonly Position[] {
   return [...design.edges.values()].flatMap((edge) => {
     const [from, to] = endpointsInLayoutOrder(design, edge).map((id) => boxes.get(id));
     if (from === undefined || to === undefined) return [];

@@ -1,6 +1,7 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import type { Design, Position } from "../document.ts";
-import type { Box, Size } from "../geometry/box.ts";
+import type { Size } from "../geometry/box.ts";
 import { originIn, sizeAround } from "../geometry/shown-size.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { defaultLayoutTarget, emptyContainerSize } from "../node-sizes.ts";
@@ -24,7 +25,7 @@ export interface GridOptions {
   /** The available space, in px. */
   readonly target?: Size | undefined;
   /** The boxes of the nodes in the diagram that they were imported from, by ID. Their arrangement is preserved. */
-  readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
+  readonly sourceBoxes?: BoxesById | undefined;
   /**
    * Auto layout sets this. Matching groups then get the same shape, gaps tighten as soon as that raises the zoom, and
    * `sourceBoxes` are only aligned.

@@ -1,3 +1,4 @@
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { excluding, lookUpAll } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, Position } from "../document.ts";
@@ -43,9 +44,9 @@ export function linkedIdsOf({ annotations }: Design, id: string): readonly strin
  */
 export function placeNotes(
   design: Design,
-  wanted: ReadonlyMap<string, Box>,
+  wanted: BoxesById,
   isContainer: IsContainer,
-  oldBoxes: ReadonlyMap<string, Box> = new Map(),
+  oldBoxes: BoxesById = new Map(),
 ): Design {
   if (wanted.size === 0) return design;
   const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
@@ -86,7 +87,7 @@ export function placeNotes(
   return withPlacements(design, { positions });
 }
 
-function belongsIn(design: Design, note: Annotation, group: string, oldBoxes: ReadonlyMap<string, Box>): boolean {
+function belongsIn(design: Design, note: Annotation, group: string, oldBoxes: BoxesById): boolean {
   const anchor = anchorIdOf(note) ?? "";
   const [outer, inner] = lookUpAll(oldBoxes, [group, note.id]);
   if (outer && inner && containsBox(outer, inner)) return true;

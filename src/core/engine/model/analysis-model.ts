@@ -303,7 +303,7 @@ export interface CallSite {
   readonly routine: number;
   /** Constant round-trip time, split evenly before and after the visit. */
   readonly networkMs: number;
-  readonly payloadBytes: number;
+
   /** Timeout per attempt, including network time. Null if there is no timeout. */
   readonly timeoutMs: number | null;
   readonly retries: number;

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { positionDot, type RequestDot, type Routes } from "./request-dot-position.ts";
@@ -26,7 +26,7 @@ export class RequestAnimator {
     this.#edgeBetween = edgeBetween;
   }
 
-  *dotsAt(atMs: number, speed: number, routes: Routes, boxes: ReadonlyMap<string, Box>): Generator<RequestDot> {
+  *dotsAt(atMs: number, speed: number, routes: Routes, boxes: BoxesById): Generator<RequestDot> {
     const queuedCounts = new Map<string, number>();
     const slots = new Map<string, number>();
     for (const trace of this.#traces) {

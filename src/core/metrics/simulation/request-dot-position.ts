@@ -1,6 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { bottomOf, manhattanDistance, routeLength } from "#src/core/design/geometry/box.ts";
-import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { type BoxesById, bottomOf, manhattanDistance, routeLength } from "#src/core/design/geometry/box.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { AnimationLeg } from "./trace-animation.ts";
@@ -27,7 +26,7 @@ export function positionDot(
   { at, failed }: AnimationLeg,
   progress: number,
   routes: Routes,
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   queuedCounts: Map<string, number>,
 ): RequestDot | null {
   if (at.type === "edge") {

@@ -8,7 +8,7 @@ import { billingSettings } from "#src/core/component-api/billing-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { recordBytesOf } from "#src/core/component-api/storage-settings.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
-import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { applyEach, type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
@@ -32,7 +32,7 @@ import { hasPrimary, swappedSettings } from "./swapped-settings.ts";
 type Step = (design: Design) => CommandResult;
 
 function runSteps(design: Design, steps: readonly Step[]): CommandResult {
-  return steps.reduce<CommandResult>((result, step) => (result.ok ? step(result.value) : result), succeed(design));
+  return applyEach(design, steps, (current, step) => step(current));
 }
 
 function resolvedEdges(design: Design): readonly ResolvedEdge[] {

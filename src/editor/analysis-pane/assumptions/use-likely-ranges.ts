@@ -34,7 +34,7 @@ export function useLikelyRanges(): LikelyRanges | null {
   const shown = useSession((state) => (hasMetrics && isNeeded ? settledReport(state) : null));
   // biome-ignore lint/correctness/useExhaustiveDependencies: if the run in progress wasn't enough, start another after it.
   useEffect(() => {
-    const state = session.store.getState();
+    const state = session.getState();
     const journeys = [selected, explained].filter((id) => id !== null);
     if (shown !== null && state.likely.progress === null)
       session.startBackgroundAnalysis({ ...queryFor("likely", state), shown, journeys });

@@ -58,7 +58,7 @@ export function QuestionsPage(): ReactElement {
             question={question}
             isCurrent={status === "current"}
             canConfirm={status === "current" || isJustAnswered}
-            onConfirm={() => leave(question, { answeredRevision: session.store.getState().modelRevision })}
+            onConfirm={() => leave(question, { answeredRevision: session.getState().modelRevision })}
             onSkip={() => leave(question, { skippedIds: [...round.skippedIds, question.id] })}
           />
         )}

@@ -10,7 +10,7 @@ export function applyPreview(session: Session): void {
   if (preview === null) return;
   const { base, sized } = preview;
   const load = formatMultiple(sized.load);
-  const { design: before, load: loadBefore } = session.store.getState();
+  const { design: before, load: loadBefore } = session.getState();
   if (!session.runOrNotify(`Apply scaling plan up to ${load}`, applyPlannedDesign, { base, planned: sized.design }))
     return;
   const isChanged = session.getDesign() !== before;
@@ -22,10 +22,10 @@ export function applyPreview(session: Session): void {
 
 /** Makes undo and redo of the newest step move the load slider too, unless the user has moved it since. */
 function moveLoadOnUndo(session: Session, loadBefore: number): void {
-  const { load: loadAfter, undoLabel: label } = session.store.getState();
+  const { load: loadAfter, undoLabel: label } = session.getState();
   let isUndone = false;
   const stop = session.onChange((_, source, isUndo) => {
-    const { load, undoLabel, redoLabel } = session.store.getState();
+    const { load, undoLabel, redoLabel } = session.getState();
     // A new edit discards the undone step.
     if (isUndone && !isUndo && source === "user") stop();
     if (!isUndo || (isUndone ? undoLabel : redoLabel) !== label) return;

@@ -47,7 +47,7 @@ export function syncScalingPlan(session: Session): () => void {
     stop();
     const { load, headroom } = ui.get(planSettingsSlice);
     const finished = ui.get(finishedSlice);
-    const isCurrent = finished !== null && isSameInput(finished.state, session.store.getState());
+    const isCurrent = finished !== null && isSameInput(finished.state, session.getState());
     if (isCurrent && finished.view.load === load && finished.view.plan.headroom === headroom) {
       ui.set(scalingPlanSlice, finished.view);
       return;
@@ -56,7 +56,7 @@ export function syncScalingPlan(session: Session): () => void {
     timer = setTimeout(() => {
       if (ui.get(scalingPlanSlice)?.status !== "running") return;
       // Wait for the user to pause, and for a search that the report started.
-      const { isEditing, scaling } = session.store.getState();
+      const { isEditing, scaling } = session.getState();
       if (isEditing || scaling.progress !== null) return restart(restartDelayMs);
       session.startBackgroundAnalysis({ type: "scaling", load, headroom });
       base = session.getDesign();

@@ -40,7 +40,7 @@ const cannotSimulate = "Apply the plan or exit the preview to simulate.";
 export function syncScalingPreview({ session, actions }: OpenEditor, openFollower: OpenFollower): () => void {
   const ui = uiStore(session);
   const simulationBlocker = ui.get(simulationBlockerSlice);
-  const { designId, design } = session.store.getState();
+  const { designId, design } = session.getState();
   // Open it right away, so that its worker is running by the time that the plan is ready.
   const follower = openFollower({ designId, design, follows, maxLoad: maxScalingLoad });
   const editor = { session: follower.session, actions };

@@ -45,7 +45,7 @@ const isEachLocked = ({ diagram, selectedNodes }: SessionState): boolean =>
   [...selectedNodes].every((id) => isLocked(diagram, id));
 
 export function arrangeActions(session: Session, onWrap: () => void): readonly Action[] {
-  const state = session.store.getState;
+  const state = session.getState;
   const selection = (): { readonly ids: readonly string[]; readonly description: string } => {
     const { diagram, selectedNodes } = state();
     const ids = [...selectedNodes];

@@ -45,7 +45,7 @@ export function ArrangeMenu() {
   const actions = useMemo(
     () => [
       ...arrangeActions(tools.session, () => {
-        const { selectedNodes } = tools.session.store.getState();
+        const { selectedNodes } = tools.session.getState();
         const box = boundsOfItems(tools, selectedNodes);
         const button = document.querySelector('[data-action="wrap"]');
         if (button !== null) {
@@ -82,7 +82,7 @@ function entryOf(tools: CanvasTools, option: GroupOption): MenuEntry {
 
 function wrapSelection(tools: CanvasTools, option: GroupOption): void {
   const { session } = tools;
-  const { diagram, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.getState();
   const ids = [...selectedNodes];
   const { title, kind } = option;
   orderedOptions = [option, ...groupOptions.filter((other) => other !== option)];
@@ -107,7 +107,7 @@ const keywords = ["style", "colour", "color", "highlight", "settings", "format p
 
 /** Actions that copy an item's style and settings to other items. */
 function copyPropertiesActions(session: Session): readonly Action[] {
-  const state = session.store.getState;
+  const state = session.getState;
   return [
     {
       id: "copy-look",

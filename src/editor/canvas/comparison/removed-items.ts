@@ -1,5 +1,5 @@
 import type { Design, Position } from "#src/core/design/document.ts";
-import { bottomOf, overlaps } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, bottomOf, overlaps } from "#src/core/design/geometry/box.ts";
 import { type Box, roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
@@ -32,7 +32,7 @@ export interface RemovedItems {
  */
 export function layoutRemovedItems(
   { earlier, markers }: CanvasComparison,
-  currentBoxes: ReadonlyMap<string, Box>,
+  currentBoxes: BoxesById,
   notes: readonly Box[],
 ): RemovedItems {
   const isRemoved = (id: string) => markers.get(id)?.changeType === "gone";

@@ -1,6 +1,5 @@
 import type { Annotation, DesignNode, Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, offsetBetween, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { arrowBoxes, arrowRoute } from "#src/core/design/geometry/free-arrow.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
@@ -12,7 +11,7 @@ import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
 /** Returns an annotation arrow's line in absolute canvas units, or null if an item it's attached to is missing. */
 export function resolveArrowRoute(
   record: Annotation,
-  boxes: ReadonlyMap<string, Box>,
+  boxes: BoxesById,
   nodeOf: (id: string) => DesignNode | undefined,
 ): EdgeRoute | null {
   const origin = translate(record.position ?? zeroPoint, boxes.get(anchorIdOf(record) ?? "") ?? zeroPoint);

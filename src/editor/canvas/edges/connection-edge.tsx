@@ -94,7 +94,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const { id, source, target } = record;
   const { session, canvas } = useCanvasTools();
   const facts = useSession(useShallow((state: SessionState) => sessionFactsOf(state, record)));
-  const { design, headline: analysis } = session.store.getState();
+  const { design, headline: analysis } = session.getState();
   const report = edgeReport(analysis, id);
   const isFar = useCanvas((state) => state.size === "far" || isBundled(state));
   const isInsertTarget = useCanvas((state) => state.insertInto === id);

@@ -4,6 +4,7 @@ import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/r
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import {
   type Box,
+  type BoxesById,
   centerOf,
   distanceBetween,
   offsetBetween,
@@ -95,7 +96,7 @@ export function secondHalfId(design: Design, edge: string, node: string): string
 }
 
 /** Adjusts a dropped node's position so that it doesn't overlap other nodes. */
-export function avoidNodeOverlap(nodeBoxes: ReadonlyMap<string, Box>, id: string, dropped: Position): Position {
+export function avoidNodeOverlap(nodeBoxes: BoxesById, id: string, dropped: Position): Position {
   const box = nodeBoxes.get(id);
   if (box === undefined) return dropped;
   const others = [...nodeBoxes].flatMap(([other, otherBox]) => (other === id ? [] : [otherBox]));

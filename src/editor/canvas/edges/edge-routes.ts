@@ -1,6 +1,13 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
-import { expandBox, offsetBetween, overlaps, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import {
+  type BoxesById,
+  expandBox,
+  offsetBetween,
+  overlaps,
+  translate,
+  zeroPoint,
+} from "#src/core/design/geometry/box.ts";
 import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
@@ -17,7 +24,7 @@ const maxEdgesForFullRouting = 60;
 const containerIds = new WeakMap<Design["nodes"], readonly string[]>();
 
 /** Returns the boxes of the expanded containers and the frames. */
-export function groupBoxesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, Box>): readonly Box[] {
+export function groupBoxesOf({ nodes, annotations }: Design, boxes: BoxesById): readonly Box[] {
   const ids = getOrCreate(containerIds, nodes, () =>
     idsOf([...nodes.values()].filter(({ kind, collapsed }) => kindDirectory.isContainer(kind) && !collapsed)),
   );
@@ -28,7 +35,7 @@ export function groupBoxesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<
 /** Routes all edges. Unchanged routes keep their object identity. */
 export function routeAll(
   edges: Iterable<EdgeEnds>,
-  nodeBoxes: ReadonlyMap<string, Box>,
+  nodeBoxes: BoxesById,
   before: Routes,
   groups: readonly Box[] = [],
 ): Routes {
@@ -45,8 +52,8 @@ export function routeAll(
  */
 export function routeMoved(
   edges: readonly EdgeEnds[],
-  nodeBoxes: ReadonlyMap<string, Box>,
-  before: ReadonlyMap<string, Box>,
+  nodeBoxes: BoxesById,
+  before: BoxesById,
   routes: Routes,
   isZoomedOut = false,
   groups: readonly Box[] = [],
@@ -87,7 +94,7 @@ export function routeMoved(
 }
 
 /** Returns null if the box was resized. */
-function movement(id: string, current: ReadonlyMap<string, Box>, before: ReadonlyMap<string, Box>): Position | null {
+function movement(id: string, current: BoxesById, before: BoxesById): Position | null {
   const [to, from] = [current.get(id), before.get(id)];
   if (to === from || to === undefined || from === undefined) return zeroPoint;
   return from.width === to.width && from.height === to.height ? offsetBetween(from, to) : null;
@@ -129,15 +136,12 @@ function translateRoute(route: EdgeRoute, offset: Position): EdgeRoute {
 const obstacleMargin = 400;
 
 /** Returns only the nodes that can affect these edges' routes. Indexing all nodes would cost more than the routing. */
-export function findNearbyObstacles(
-  nodeBoxes: ReadonlyMap<string, Box>,
-  edges: readonly EdgeEnds[],
-): ReadonlyMap<string, Box> {
+export function findNearbyObstacles(nodeBoxes: BoxesById, edges: readonly EdgeEnds[]): BoxesById {
   const area = surroundingsOf(nodeBoxes, edges);
   return new Map([...nodeBoxes].filter(([, box]) => overlaps(box, area)));
 }
 
-function surroundingsOf(nodeBoxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): Box {
+function surroundingsOf(nodeBoxes: BoxesById, edges: readonly EdgeEnds[]): Box {
   const ends = lookUpAll(
     nodeBoxes,
     edges.flatMap(({ source, target }) => [source, target]),

@@ -107,7 +107,7 @@ function EndHandle({ id, points, index, isPinned }: EndHandleProps): ReactNode {
   const at = pointAt(points, index);
 
   function changesAt(offset: Position, { shiftKey }: PointerEvent): LineChanges {
-    const [{ design }, canvas] = [tools.session.store.getState(), tools.canvas.getState()];
+    const [{ design }, canvas] = [tools.session.getState(), tools.canvas.getState()];
     const arrow = design.annotations.get(id);
     // An unpinned end turns around the center of its item.
     const otherId = arrow?.[otherSide] ? undefined : arrow?.ends?.map(attachedItemId)[1 - index];

@@ -42,7 +42,7 @@ export function lineActions({ session, canvas }: CanvasTools): readonly Action[]
     keywords: ["connection", "arrow"],
     disabledReason: requireLine,
     run() {
-      const line = getSelectedLine(session.store.getState());
+      const line = getSelectedLine(session.getState());
       if (line === null) return;
       const { routes, boxes, groups } = canvas.getState();
       const route =

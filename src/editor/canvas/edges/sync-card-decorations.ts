@@ -65,7 +65,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
 
 function collectDecorations(session: Session, size: ScreenSize): DecorationsByNode {
   if (size === "far") return new Map();
-  const state = session.store.getState();
+  const state = session.getState();
   const headline = shouldShowMetrics(state) ? state.headline : null;
   const { live } = uiStore(session).get(playbackSlice);
   const steps = uiStore(session).get(journeyHighlightSlice)?.path?.stepByNode;

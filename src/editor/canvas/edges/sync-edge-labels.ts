@@ -4,7 +4,7 @@ import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/core/appearance
 import { edgeStepNumbers } from "#src/core/appearance/numbered-steps.ts";
 import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { translate } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes, outsideCountBox } from "#src/core/design/geometry/card-decorations.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
@@ -50,7 +50,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   const positionLabels = (
     routes: Routes,
     labelShapesById: typeof shapes,
-    boxes: ReadonlyMap<string, Box>,
+    boxes: BoxesById,
     extraObstacles: readonly Box[] = [],
   ) => {
     const { groups, size, nodes } = canvas.getState();
@@ -162,7 +162,7 @@ function isCrowded({ size, edges }: CanvasState): boolean {
 }
 
 function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<string, EdgeLabel> {
-  const state = session.store.getState();
+  const state = session.getState();
   const { design, headline } = state;
   const hasMetrics = (!isCrowded(canvas) || showAllNumbers.isOn()) && shouldShowMetrics(state);
   const isQuiet = !showAllNumbers.isOn();
@@ -187,7 +187,7 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
 }
 
 /** Returns the boxes that labels must avoid. Containers and frames are excluded, because labels fit inside them. */
-function obstaclesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, Box>): readonly Box[] {
+function obstaclesOf({ nodes, annotations }: Design, boxes: BoxesById): readonly Box[] {
   return [...boxes].flatMap(([id, box]) => {
     const node = nodes.get(id);
     const type = annotations.get(id)?.type;

@@ -48,7 +48,7 @@ export function findBundledEdgeAt({ canvas }: CanvasTools, point: Position): str
 export function selectBundledEdges({ canvas, session }: CanvasTools): void {
   const state = canvas.getState();
   if (!isBundled(state)) return;
-  const { selectedNodes } = session.store.getState();
+  const { selectedNodes } = session.getState();
   const touched = state.edges.filter(({ source, target }) => selectedNodes.has(source) || selectedNodes.has(target));
   session.select(selectedNodes, withMergedEdges(session, idsOf(touched)));
 }

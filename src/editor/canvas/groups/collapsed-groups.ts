@@ -17,7 +17,7 @@ export const collapsedGroups = { GroupCard, MergedEdge, collapseSets, keepSelect
 function keepSelectionVisible(tools: CanvasTools): () => void {
   const { session } = tools;
   const selection = () => {
-    const { selectedNodes, selectedEdges } = session.store.getState();
+    const { selectedNodes, selectedEdges } = session.getState();
     return { nodes: selectedNodes, edges: selectedEdges };
   };
   const selectCards = (): void => {
@@ -39,7 +39,7 @@ function keepSelectionVisible(tools: CanvasTools): () => void {
   selectCards();
   const stopUnsaved = onDisplayChange(session, selectCards);
   // A listener that edits the store makes the later listeners run twice with the same previous state.
-  let seen = session.store.getState();
+  let seen = session.getState();
   const stopSession = session.store.subscribe((state) => {
     const before = seen;
     seen = state;

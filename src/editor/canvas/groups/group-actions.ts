@@ -32,8 +32,7 @@ function collapseSimilarAction(session: Session): Action {
         ? "No three components have the same type and neighbors."
         : "No two other components have the same type and neighbors as the selection.";
     },
-    run: () =>
-      void loadGroups(session).then(({ collapseSets }) => collapseSets(session, setsIn(session.store.getState()))),
+    run: () => void loadGroups(session).then(({ collapseSets }) => collapseSets(session, setsIn(session.getState()))),
   };
 }
 
@@ -56,7 +55,7 @@ function toggleActions(session: Session): readonly Action[] {
         shortcuts: ["Shift+E"],
         disabledReason: ({ selectedNodes }) =>
           toggleable(selectedNodes).length === 0 ? `Select a group that's ${state}.` : null,
-        run: () => requestToggle(session, toggleable(session.store.getState().selectedNodes), isCollapsed),
+        run: () => requestToggle(session, toggleable(session.getState().selectedNodes), isCollapsed),
       },
       {
         ...common,

@@ -45,7 +45,7 @@ export function collapseSets(session: Session, sets: readonly SiblingSet[]): voi
 
 /** Collapses or expands groups as one undo step. In a read-only design, it changes only this view. */
 export function setGroupsCollapsed(session: Session, ids: readonly string[], isCollapsed: boolean): void {
-  const { design, saveState } = session.store.getState();
+  const { design, saveState } = session.getState();
   const ui = uiStore(session);
   const common = { isContainer, memory: ui.get(memorySlice) };
   if (saveState.state !== "read-only") {

@@ -66,7 +66,7 @@ export function InkLayer({ frame, tool }: InkLayerProps) {
 /** With the select tool, a stylus draws everywhere except on handles. It operates any other tool as a mouse does. */
 function isStylusInk({ session }: CanvasTools, { pointerType, target }: PointerEvent): boolean {
   const isOnHandle = isWithin(target, ".nodrag");
-  return pointerType === "pen" && !isOnHandle && session.store.getState().tool === "select";
+  return pointerType === "pen" && !isOnHandle && session.getState().tool === "select";
 }
 
 function createToolHandler(tools: CanvasTools, tool: InkTool | null, line: SVGPathElement): GestureHandler {

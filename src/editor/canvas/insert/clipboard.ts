@@ -35,7 +35,7 @@ interface ClipboardContent {
 function serializeSelection(session: Session): ClipboardContent | null {
   const fragment = session.copySelection();
   if (fragment === null) return null;
-  const { diagram, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.getState();
   const plain = writeSelectionAsText(diagram, selectedNodes);
   return { plain, html: toClipboardHtml(fragment, plain) };
 }
@@ -106,7 +106,7 @@ function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | n
   const asNote = { label: "Paste as note", run: () => pasteText(tools, text, pointer) };
   const center = pointer === null ? tools.view.center() : tools.view.toCanvas(pointer);
   if (!session.paste(text, dropLocationAt(tools, center), asNote)) return;
-  const { selectedNodes } = session.store.getState();
+  const { selectedNodes } = session.getState();
   if (wasEmpty) fitToItems(tools, tools.canvas.getState().boxes.keys());
   else revealItems(tools, selectedNodes);
 }
@@ -131,12 +131,12 @@ function pasteDiagram(tools: CanvasTools, parsed: PastedText | null, text: strin
   if (message === null) return false;
   // The pasted components are selected, but the analysis is more useful than a list of them.
   uiStore(session).set(isInspectorHiddenSlice, true);
-  const { design, selectedNodes, undoLabel } = session.store.getState();
+  const { design, selectedNodes, undoLabel } = session.getState();
   // Don't scroll if an auto layout is pending, as for a large paste, because the layout moves the viewport itself.
   if (!needsLayout(design)) revealItems(tools, selectedNodes);
   const keepAsText = () => {
     // Undo the paste only if there has been no edit since.
-    if (session.store.getState().undoLabel === undoLabel) session.undo();
+    if (session.getState().undoLabel === undoLabel) session.undo();
     pasteText(tools, text, pointer);
   };
   session.notify("info", message, { label: "Keep as text", run: keepAsText });

@@ -23,7 +23,7 @@ export function findEnclosedNodes({ canvas, session }: CanvasTools, area: Box): 
 
 /** Creates an item from a rectangle dragged with the active tool. A box that surrounds nodes becomes a boundary. */
 export function drawArea(tools: CanvasTools, box: Box): void {
-  const { design, tool } = tools.session.store.getState();
+  const { design, tool } = tools.session.getState();
   const center = centerOf(box);
   const isLarge = Math.min(box.width, box.height) >= minSide;
   if (typeof tool !== "string" && "write" in tool) {

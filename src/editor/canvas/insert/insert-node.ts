@@ -38,7 +38,7 @@ export function insertNewNode(tools: CanvasTools, nodeSpec: ComponentChoice, cen
 /** Opens the picker for inserting a node into the selected edge. Returns false if no edge is selected. */
 export function openInsertPicker(tools: CanvasTools): boolean {
   const { canvas, session } = tools;
-  const edge = getSelectedEdge(session.store.getState());
+  const edge = getSelectedEdge(session.getState());
   const route = canvas.getState().routes.get(edge?.id ?? "");
   if (edge === null || route === undefined) return false;
   const center = findFreeCenterInColumn(getObstacleBoxes(tools), route.label, nodeSize);

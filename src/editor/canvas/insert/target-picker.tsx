@@ -22,7 +22,7 @@ export function TargetPicker() {
   const choosing = useCanvas((state) => state.picker);
   const design = useSession((state) => (choosing === null ? null : state.diagram));
   if (choosing === null || design === null) return null;
-  const { selectedNodes } = session.store.getState();
+  const { selectedNodes } = session.getState();
   const returnTo = choosing.type === "target" ? choosing.from : [...selectedNodes][0];
   const close = () => {
     canvas.setState({ picker: null });

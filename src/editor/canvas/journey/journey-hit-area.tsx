@@ -32,7 +32,7 @@ export function JourneyHitArea({ edgeId, path, className }: JourneyHitAreaProps)
 
   function track({ pointerType, buttons, clientX, clientY }: PointerEvent): void {
     if (buttons !== 0) return;
-    const canEdit = pointerType === "mouse" && session.store.getState().tool === "select";
+    const canEdit = pointerType === "mouse" && session.getState().tool === "select";
     setPointer(canEdit ? view.toCanvas({ x: clientX, y: clientY }) : null);
   }
 

@@ -18,7 +18,7 @@ export interface JourneyToggle {
 /** Returns the effect of toggling a connection in the highlighted journey. Null if no journey can be edited now. */
 export function findJourneyToggle(session: Session, edgeId: string): JourneyToggle | null {
   const ui = uiStore(session);
-  const state = session.store.getState();
+  const state = session.getState();
   const { design, saveState } = state;
   const journeyId = ui.get(journeyHighlightSlice)?.journeyId;
   const isLocked = saveState.state === "read-only" || ui.get(presentationSlice) !== null;

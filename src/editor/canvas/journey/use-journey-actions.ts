@@ -21,7 +21,7 @@ export function useJourneyActions(session: Session): void {
 
 function journeyActions(session: Session): readonly Action[] {
   const ui = uiStore(session);
-  const selectedEdgeId = (): string => getSelectedEdge(session.store.getState())?.id ?? "";
+  const selectedEdgeId = (): string => getSelectedEdge(session.getState())?.id ?? "";
   const isSequenceOpen = (): boolean => ui.get(isSequenceOpenSlice);
   return [
     {

@@ -21,7 +21,7 @@ export function handleArrowKey(
   event: Pick<KeyboardEvent, "ctrlKey" | "metaKey" | "altKey" | "shiftKey">,
   direction: Direction,
 ): boolean {
-  const { diagram, selectedNodes } = tools.session.store.getState();
+  const { diagram, selectedNodes } = tools.session.getState();
   const [first] = selectedNodes;
   const isCommand = event.ctrlKey || event.metaKey;
   if (first === undefined) return isCommand && !event.shiftKey && direction === "right" && openInsertPicker(tools);
@@ -54,7 +54,7 @@ function selectNeighbor({ canvas, session, view }: CanvasTools, from: string, di
 }
 
 function nudge({ session, canvas }: CanvasTools, direction: Direction, distance: number): void {
-  const { diagram, selectedNodes } = session.store.getState();
+  const { diagram, selectedNodes } = session.getState();
   const step = stepOf(direction);
   const ids = outermost(diagram, selectedNodes);
   const positions = new Map<string, Position>();

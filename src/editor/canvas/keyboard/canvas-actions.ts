@@ -44,7 +44,7 @@ export function useCanvasActions(tools: CanvasTools): void {
 
 function canvasActions(tools: CanvasTools): readonly Action[] {
   const { canvas, session, view } = tools;
-  const state = session.store.getState;
+  const state = session.getState;
   const firstSelectedNode = () => [...state().selectedNodes][0] ?? null;
   return [
     {

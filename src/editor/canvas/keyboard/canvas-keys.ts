@@ -93,7 +93,7 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
     canvas.setState({ connection: null });
     return true;
   }
-  const { selectedNodes, selectedEdges, tool } = session.store.getState();
+  const { selectedNodes, selectedEdges, tool } = session.getState();
   if (selectedNodes.size + selectedEdges.size === 0 && tool === "select") return false;
   session.select([], []);
   session.setTool("select");
@@ -106,7 +106,7 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
  */
 function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
   const { session } = tools;
-  const { diagram, selectedNodes, selectedEdges, tool } = session.store.getState();
+  const { diagram, selectedNodes, selectedEdges, tool } = session.getState();
   if (typeof tool !== "string") {
     if (event.key === "Enter") applyToolInView(tools);
     return event.key === "Enter";

@@ -54,7 +54,7 @@ function isParallelCall(current: SessionState): boolean {
 /** Actions on the selected edge, other than renaming. */
 export function edgeActions(tools: CanvasTools): readonly Action[] {
   const { session } = tools;
-  const state = session.store.getState;
+  const state = session.getState;
   const withSelectedEdge = (run: (edge: DesignEdge, design: Design) => void) => () => {
     const edge = getSelectedEdge(state());
     if (edge !== null) run(edge, state().design);

@@ -30,7 +30,7 @@ export function focusedCanvasActions(tools: CanvasTools): readonly Action[] {
       keywords: ["kind", "type", plainKind],
       disabledReason: requireCaller,
       run: () => {
-        const node = selectedCaller(session.store.getState());
+        const node = selectedCaller(session.getState());
         if (node !== null) openKindPicker(tools, node.id);
       },
     },

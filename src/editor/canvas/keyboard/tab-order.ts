@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import { ascending, idsOf } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
@@ -15,7 +15,7 @@ const itemSelector = ".react-flow__node, .react-flow__edge";
 const chipSelector = "[data-chip-of]";
 
 /** Returns all item IDs in reading order: row by row, with each node followed by its outgoing edges. */
-export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): readonly string[] {
+export function readingOrder(design: Design, boxes: BoxesById): readonly string[] {
   const edgesBySource = groupEdgesBySource(design);
   const rows: { readonly y: number; readonly members: { readonly id: string; readonly x: number }[] }[] = [];
   for (const [id, { x, y }] of [...boxes].sort(([, first], [, second]) => first.y - second.y)) {
@@ -62,7 +62,7 @@ export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void
       if (chipOf === null && !event.target.matches(itemSelector)) return;
       const current = pendingFocusId ?? chipOf ?? itemIdAt(event.target) ?? "";
       // Only the selected item's chip is a tab stop, so chips don't lengthen the tab sequence.
-      const { selectedNodes, selectedEdges } = tools.session.store.getState();
+      const { selectedNodes, selectedEdges } = tools.session.getState();
       if (step === 1 && chipOf === null && (selectedNodes.has(current) || selectedEdges.has(current))) {
         const chip = frame?.querySelector<HTMLElement>(`[data-chip-of="${CSS.escape(current)}"] button`);
         if (chip != null) {

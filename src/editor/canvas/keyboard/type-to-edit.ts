@@ -49,7 +49,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       if (uiStore(session).get(presentationSlice) !== null) return;
       const before = first;
       first = null;
-      const { saveState, tool } = session.store.getState();
+      const { saveState, tool } = session.getState();
       const isLetter = isLetterKey(event) && isCanvasKeyTarget(event.target, frame) && saveState.state !== "read-only";
       const isTyping = before !== null && event.timeStamp - before.atMs < typingIntervalMs;
       if (!isLetter || isDialogOpen()) return;
@@ -108,7 +108,7 @@ function shouldDefer(actions: readonly RegisteredAction[], event: KeyboardEvent)
 }
 
 function startTextEntry(tools: CanvasTools, text: string): void {
-  const { selectedNodes, selectedEdges } = tools.session.store.getState();
+  const { selectedNodes, selectedEdges } = tools.session.getState();
   const [only, ...others] = [...selectedNodes, ...selectedEdges];
   if (only === undefined || others.length > 0) {
     uiStore(tools.session).get(openQuickAddSlice)?.(text);

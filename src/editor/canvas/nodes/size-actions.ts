@@ -16,7 +16,7 @@ import { descriptionKey, startEditing } from "../text/start-editing.ts";
 
 /** Returns the reason that the selection can't be resized, or null if it can. */
 export function resizeBlocker(session: Session): string | null {
-  const { diagram, selectedNodes, saveState } = session.store.getState();
+  const { diagram, selectedNodes, saveState } = session.getState();
   const item = canvasItem(diagram, selectedId(session));
   if (saveState.state === "read-only") return saveState.message;
   if (item === undefined || selectedNodes.size > 1) return "Select one item first.";
@@ -34,7 +34,7 @@ export function resizeLabel(session: Session, id: string): string {
 }
 
 function selectedId(session: Session): string {
-  const [id = ""] = session.store.getState().selectedNodes;
+  const [id = ""] = session.getState().selectedNodes;
   return id;
 }
 

@@ -75,7 +75,7 @@ export function placeNodeInView(tools: CanvasTools, nodeSpec: ComponentChoice): 
 
 /** Uses the active tool without a pointer. */
 export function applyToolInView(tools: CanvasTools): void {
-  const { tool } = tools.session.store.getState();
+  const { tool } = tools.session.getState();
   const nodeSpec = pendingComponent(tool);
   if (nodeSpec !== null) placeNodeInView(tools, nodeSpec);
   else if (typeof tool !== "string" && "write" in tool) addAnnotationInView(tools, tool.write);
@@ -150,7 +150,7 @@ export function addAnnotationAt(
 /** Adds an annotation by keyboard, next to the selection or in free space. A frame is centered in the viewport. */
 function addAnnotationInView(tools: CanvasTools, type: TextAnnotationType): void {
   const size = defaultAnnotationSize[type];
-  const selectionBounds = boundsOfItems(tools, tools.session.store.getState().selectedNodes);
+  const selectionBounds = boundsOfItems(tools, tools.session.getState().selectedNodes);
   const topLeft =
     selectionBounds === null ? null : findFreePositionNextTo(getObstacleBoxes(tools), selectionBounds, "down", size);
   const center =

@@ -3,7 +3,7 @@ import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
+import { type Box, type BoxesById, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
@@ -26,7 +26,7 @@ export interface Slide {
  * Returns the slides of the main diagram and then of each view. `openBoxes` are those on the canvas, which include the
  * shards of an expanded database.
  */
-export function slidesOf(design: Design, openBoxes: ReadonlyMap<string, Box>, openViewId?: string): readonly Slide[] {
+export function slidesOf(design: Design, openBoxes: BoxesById, openViewId?: string): readonly Slide[] {
   return [undefined, ...design.views.values()].flatMap((view) => {
     const diagram = diagramOf(design, view);
     const boxes = view?.id === openViewId ? openBoxes : itemBoxesOf(diagram, kindDirectory.isContainer);
@@ -38,7 +38,7 @@ export function slidesOf(design: Design, openBoxes: ReadonlyMap<string, Box>, op
  * Returns one slide per frame, sorted by explicit order and then reading order. Without frames, returns the whole
  * diagram, plus one slide per journey if there are several and the design has no views.
  */
-function diagramSlides(design: Design, boxes: ReadonlyMap<string, Box>): readonly Slide[] {
+function diagramSlides(design: Design, boxes: BoxesById): readonly Slide[] {
   const viewName = design.shown && recordName(design.shown.view);
   const frames = [...design.annotations.values()].flatMap((frame) => {
     const box = frame.type === "frame" ? boxes.get(frame.id) : undefined;
@@ -96,6 +96,6 @@ function compareReadingOrder(first: Box, second: Box): number {
   return isSameRow ? first.x - second.x : first.y - second.y;
 }
 
-function itemsInFrame(frame: Box, boxes: ReadonlyMap<string, Box>): ReadonlySet<string> {
+function itemsInFrame(frame: Box, boxes: BoxesById): ReadonlySet<string> {
   return new Set([...boxes].flatMap(([id, box]) => (containsPoint(frame, centerOf(box)) ? [id] : [])));
 }

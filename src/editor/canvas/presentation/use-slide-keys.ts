@@ -14,7 +14,7 @@ export function useSlideKeys(slideIndex: number, slideCount: number, showSlide: 
     function onKeyDown(event: KeyboardEvent): void {
       const { key, target } = event;
       if (isComposing(event) || hasShortcutModifier(event)) return;
-      const { selectedNodes, selectedEdges } = session.store.getState();
+      const { selectedNodes, selectedEdges } = session.getState();
       const selection = new Set([...selectedNodes, ...selectedEdges]);
       if (target instanceof Element && handlesKey(target, key, selection)) return;
       // With a selection, Escape clears it first.

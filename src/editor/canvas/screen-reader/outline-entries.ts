@@ -3,7 +3,7 @@ import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { totalsBy } from "#src/core/util/collections.ts";
@@ -25,7 +25,7 @@ export interface OutlineEntry {
  * Describes all items in reading order, including offscreen ones. Omits metrics so that the list is stable while they
  * change.
  */
-export function listOutlineEntries(whole: Design, boxes: ReadonlyMap<string, Box>): readonly OutlineEntry[] {
+export function listOutlineEntries(whole: Design, boxes: BoxesById): readonly OutlineEntry[] {
   const { design, merged } = collapsedViewOf(withLiveTables(whole, catalog));
   const childCounts = totalsBy([...whole.nodes.values()], ({ parent }) => parent);
   return readingOrder(design, boxes).flatMap((id): readonly OutlineEntry[] => {

@@ -63,7 +63,7 @@ export function FloatingToolbar({ anchorId, label, children }: FloatingToolbarPr
 
 function computePosition(tools: CanvasTools, bar: Size): Position {
   const { session, canvas, view } = tools;
-  const state = session.store.getState();
+  const state = session.getState();
   const { frame, covered } = view.measureOverlays();
   const viewport = view.viewport();
   const onScreen = (box: Box): Box => toScreenBox(box, viewport);

@@ -126,7 +126,7 @@ export function sequenceActions(editor: SequenceEditor, isReadOnly: boolean): re
 }
 
 export function runOrExplain({ session }: SequenceEditor, { disabledReason, run }: Action): void {
-  const reason = disabledReason?.(session.store.getState());
+  const reason = disabledReason?.(session.getState());
   if (!reason) run();
   else session.notify("info", reason);
 }

@@ -188,7 +188,7 @@ export function SequenceSheet({
           items={actionEntries(
             menuIds.filter((id) => !isReadOnly || id !== "-"),
             actions,
-            session.store.getState(),
+            session.getState(),
             () => true,
           )}
           // An entry can open another popup before the menu closes.

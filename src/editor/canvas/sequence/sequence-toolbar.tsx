@@ -28,7 +28,7 @@ interface SequenceToolbarProps {
 export function SequenceToolbar({ editor, actions }: SequenceToolbarProps): ReactElement {
   const { session, selected, setPopup } = editor;
   const reset = findById(actions, "call-reset");
-  const isDisabled = (action: Action): boolean => Boolean(action.disabledReason?.(session.store.getState()));
+  const isDisabled = (action: Action): boolean => Boolean(action.disabledReason?.(session.getState()));
   return (
     <fieldset className={styles["toolbar"]} aria-label="Selected call">
       {selected && <b>Step {selected.number}</b>}

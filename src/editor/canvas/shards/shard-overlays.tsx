@@ -49,7 +49,7 @@ function expandAction(session: Session): Action {
     keywords: ["shard", "hot shard", "replicas", "partitions", "database", "split"],
     disabledReason: (state) => (targetOf(state) === null ? "Select a database that has shards or replicas." : null),
     run() {
-      const id = targetOf(session.store.getState());
+      const id = targetOf(session.getState());
       if (id !== null) toggleExpanded(session, id);
     },
   };
@@ -62,7 +62,7 @@ function offerAction({ session }: CanvasTools): Action {
     group: "edit",
     disabledReason: (state) => (selectedOffer(state) === null ? "Select a new Shard or Read replica." : null),
     run() {
-      const offer = selectedOffer(session.store.getState());
+      const offer = selectedOffer(session.getState());
       if (offer === null) return;
       const { node, database } = offer;
       if (!session.runOrNotify(`Add ${recordName(node)} to ${recordName(database)}`, mergeIntoDatabase, offer)) return;

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
@@ -9,7 +9,7 @@ import { textLevelOf } from "../detail-levels.ts";
 const settleMs = 200;
 
 /** Returns the boxes of container titles at the current zoom, shifted to avoid crossing edges. */
-export function computeTitleBoxes(canvas: CanvasStore): ReadonlyMap<string, Box> {
+export function computeTitleBoxes(canvas: CanvasStore): BoxesById {
   const { routes, boxes, size, groups } = canvas.getState();
   const polylines = [...routes.values()].map(({ points }) => points);
   const fontSize = titleSizes[textLevelOf(size)];

@@ -34,7 +34,7 @@ export function openViewActions(
       () => setViews(session, "Move view", indexById(others.toSpliced(to, 0, view))),
       () => requireSaved() || (!views[to] && "The view can't move any farther."),
     );
-  const selected = () => [...session.store.getState().selectedNodes];
+  const selected = () => [...session.getState().selectedNodes];
   const outsideEnds = () => lookUpAll(outsideEndsOf(displayedDesign(session)), selected()).flat();
   const deleteKeys = ["Delete", "Backspace"];
   return [

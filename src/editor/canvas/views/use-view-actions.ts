@@ -65,7 +65,7 @@ function viewActions(tools: CanvasTools): readonly Action[] {
     async run() {
       const { openSubject } = await import("./view-commands.ts");
       const from = await import("#src/core/appearance/views/create-view.ts");
-      const state = session.store.getState();
+      const state = session.getState();
       const { design, diagram, selectedNodes } = state;
       if (!isViewUnsaved(state)) ui.set(originSlice, diagram.shown?.view.id ?? "");
       openSubject(tools, choose(from, design, lookUpAll(design.nodes, [...selectedNodes])), id.startsWith("new-view"));

@@ -13,15 +13,13 @@ import type { View } from "#src/core/design/views/view.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
-import { requireEditable } from "#src/editor/session/actions.ts";
+import { isEditable } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { showDiagram } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-
-const isEditable = ({ store }: Session): boolean => requireEditable(store.getState()) === null;
 
 export function setViews(session: Session, label: string, views: Table<View>): void {
   const design = session.getDesign();
@@ -66,7 +64,7 @@ export function addToView(session: Session, ids: readonly string[]): void {
 
 /** Hides nodes and deletes annotations, except for locked ones. */
 export function removeFromView(session: Session, itemIds: Iterable<string>): void {
-  const { design, diagram } = session.store.getState();
+  const { design, diagram } = session.getState();
   const unlocked = excluding([...itemIds], [...undeletableItems(diagram)]);
   const nodes = lookUpAll(design.nodes, unlocked);
   const ids = idsOf(nodes);

@@ -136,7 +136,7 @@ const viewQuestionSlice = defineSlice<string | undefined>(() => undefined);
 function useViewQuestion(savedId: string | undefined): void {
   const session = useSessionCommands();
   useEffect(() => {
-    const { design, redaction } = session.store.getState();
+    const { design, redaction } = session.getState();
     const scenario = design.scenarios.get(savedId ?? "");
     if (uiStore(session).get(viewQuestionSlice) === savedId) return;
     uiStore(session).set(viewQuestionSlice, savedId);

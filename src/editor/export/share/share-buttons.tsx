@@ -21,7 +21,7 @@ export function ShareButtons({ handlers, note, disabled = false }: ShareButtonsP
   const [status, setStatus] = useState({ words: "", over: note });
   async function run(handler: ShareHandler): Promise<void> {
     try {
-      setStatus({ words: await handler(session.store.getState()), over: note });
+      setStatus({ words: await handler(session.getState()), over: note });
     } catch (error) {
       setStatus({ words: describeExportError(error), over: note });
     }

@@ -51,6 +51,6 @@ export function addToDatabase(session: Session, id: string, kind: string): boole
 }
 
 export function addToSelectedDatabase(session: Session, kind: string): boolean {
-  const [id, ...others] = session.store.getState().selectedNodes;
+  const [id, ...others] = session.getState().selectedNodes;
   return id !== undefined && others.length === 0 && addToDatabase(session, id, kind);
 }

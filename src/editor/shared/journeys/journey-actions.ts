@@ -24,7 +24,7 @@ export function inSelectedJourney<Args>(session: Session, command: Command<Args>
 
 /** If routes keep every journey off a connection that was just added, says so and offers to add it to them. */
 export function offerToUseNewEdge(session: Session, before: Design): void {
-  const { design, redaction } = session.store.getState();
+  const { design, redaction } = session.getState();
   const edge = [...design.edges.values()].find(
     ({ id, source }) => !before.edges.has(id) && isCallerListed(design, source),
   );
@@ -62,7 +62,7 @@ export function findClient({ nodes, edges }: Design): string | null {
 
 /** Call this if the user asks for results before the design has traffic. It prompts for a rate or offers a client. */
 export function requestTraffic(session: Session): void {
-  const { design, saveState } = session.store.getState();
+  const { design, saveState } = session.getState();
   const prompt = uiStore(session).get(promptForRateSlice);
   if (prompt === null || saveState.state === "read-only") session.notify("info", "This design has no request rate.");
   else if (findClient(design) !== null) prompt();

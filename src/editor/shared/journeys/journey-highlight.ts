@@ -59,7 +59,7 @@ export function routingOf({ design, report, redaction }: SessionState): RoutingR
 
 function highlightOf(session: Session): JourneyHighlight | null {
   const ui = uiStore(session);
-  const state = session.store.getState();
+  const state = session.getState();
   const journeyId = ui.get(ui.get(presentationSlice) === null ? selectedJourneySlice : slideJourneySlice);
   if (journeyId === null || !state.design.journeys.has(journeyId) || !canHighlightJourney(state)) return null;
   // These views show a different state of the design, which the steps' latencies would contradict.

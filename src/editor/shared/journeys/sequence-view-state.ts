@@ -10,7 +10,7 @@ import { selectJourney } from "./journey-actions.ts";
 export const isSequenceOpenSlice = defineSlice<boolean>((session) => {
   const ui = uiStore(session);
   const check = (): void => {
-    const { design, tool } = session.store.getState();
+    const { design, tool } = session.getState();
     if (tool !== "select" || !design.journeys.has(ui.get(selectedJourneySlice) ?? "")) showDiagram(session);
   };
   session.store.subscribe(check);

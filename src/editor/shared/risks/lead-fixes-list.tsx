@@ -52,7 +52,7 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
   const isReadOnly = useIsReadOnly();
   const textId = useId();
   function apply({ currentTarget }: MouseEvent): void {
-    const { load } = session.store.getState();
+    const { load } = session.getState();
     const pane = currentTarget.parentElement?.closest<HTMLElement>("[tabindex]");
     if (!session.runOrNotify(fix.title, applyLeadFix, { fix, load })) return;
     session.setLoad(1);

@@ -27,10 +27,10 @@ export function useFixEffect(edit: DesignEdit): FixPreview {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the edit and the state that it applies to.
   useEffect(() => {
     if (isCurrent) return;
-    const query = { ...queryFor("fix", session.store.getState()), edit };
+    const query = { ...queryFor("fix", session.getState()), edit };
     let phase: "waiting" | "running" | "done" = "waiting";
     function start(): void {
-      const { fix, isEditing } = session.store.getState();
+      const { fix, isEditing } = session.getState();
       if (phase !== "waiting" || fix.progress !== null || isEditing) return;
       session.startBackgroundAnalysis(query);
       phase = "running";
@@ -44,7 +44,7 @@ export function useFixEffect(edit: DesignEdit): FixPreview {
       // No analysis may start in the middle of a store update.
       else queueMicrotask(start);
     }
-    advance(session.store.getState());
+    advance(session.getState());
     const unsubscribe = session.store.subscribe(advance);
     return () => {
       unsubscribe();

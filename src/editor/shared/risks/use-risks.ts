@@ -21,7 +21,7 @@ export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
   const show = (findings: readonly Risk[]): void => uiStore(session).set(findingsSlice, findings);
   function showPartialList(): void {
     timer = null;
-    const state = session.store.getState();
+    const state = session.getState();
     const found = new Set(partial.map(findingKey));
     const earlier = uiStore(session)
       .get(findingsSlice)
@@ -42,7 +42,7 @@ export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
     timer = null;
     show(findingsOf(state));
   });
-  return findingsOf(session.store.getState());
+  return findingsOf(session.getState());
 });
 
 /** Returns a component's open risks, most severe first. */

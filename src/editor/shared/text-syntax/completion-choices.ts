@@ -5,7 +5,7 @@ import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/d
 import { recordName } from "#src/core/design/names.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
@@ -71,7 +71,7 @@ export function choicesFor(node: DesignNode): NodeChoices {
   return getOrCreate(cache, JSON.stringify([kind.id, values]), () => {
     const deployment = kind.deployment(values);
     const hostings = deployment?.hosting ? [deployment.hosting] : hostingsFor(kind.id, deployment?.product?.id);
-    const applies: Readonly<Record<string, unknown>> = {
+    const applies: UnknownRecord = {
       Model: kind.resolve(values)["model"],
       "Managed service": kind.managedService(values) !== null,
       cpusPerInstance: deployment !== null,

@@ -1,6 +1,6 @@
 import type { DiagramPalette } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
 import type { Routes } from "#src/core/metrics/simulation/request-dot-position.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 
@@ -12,7 +12,7 @@ export interface AnimationRequest {
   readonly background: ImageBitmap;
   /** The area of the canvas that the background image covers. */
   readonly view: Box;
-  readonly nodeBoxes: ReadonlyMap<string, Box>;
+  readonly nodeBoxes: BoxesById;
   readonly rateNouns: ReadonlyMap<string, "req" | "msg">;
   readonly routes: Routes;
   readonly edges: Design["edges"];

@@ -2,6 +2,7 @@ import type { Design, Position } from "#src/core/design/document.ts";
 import {
   areaOf,
   type Box,
+  type BoxesById,
   centerOf,
   containsBox,
   distanceBetween,
@@ -30,7 +31,7 @@ interface Flaws {
 /** A smaller distance isn't visible, in canvas units. */
 const slack = 4;
 
-export function findFlaws(design: Design, boxes: ReadonlyMap<string, Box>): Flaws {
+export function findFlaws(design: Design, boxes: BoxesById): Flaws {
   const graph = required(gridGraphsOf(design).get(null), "the top level");
   const boxOf = ({ node }: GridItem): Box => required(boxes.get(node.id), "a box");
   const offsetOf = (from: GridItem, to: GridItem): Position =>

@@ -4,7 +4,7 @@ import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { routeScene } from "#src/core/appearance/styled-edges.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
-import { type Box, overlaps, routeLength, type Size } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, overlaps, routeLength, type Size } from "#src/core/design/geometry/box.ts";
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -16,7 +16,7 @@ import { findFlaws } from "./find-flaws.ts";
 
 export interface ScoredLayout {
   readonly design: Design;
-  readonly boxes: ReadonlyMap<string, Box>;
+  readonly boxes: BoxesById;
   /** The zoom at which the diagram fits the target, up to the limit of an automatic fit. */
   readonly zoom: number;
   /** The number of crossings and backward connections. */

@@ -4,6 +4,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { definedFields, idsOf, keyBy } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
+import { isEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import {
   type AccessLevel,
@@ -71,7 +72,7 @@ export function startHost(options: HostOptions): Host {
   /** The design at the last published revision. */
   let published = design();
   /** Returns true if another tab has taken over editing the design. */
-  const isReadOnly = () => session.store.getState().saveState.state === "read-only";
+  const isReadOnly = () => !isEditable(session);
 
   function saveGuest(changed: GuestRecord): void {
     guestRecords.set(changed.number, changed);

@@ -45,7 +45,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
 
   function send(): void {
     if (throttleTimer !== undefined || otherMembersOf(transport).length === 0) return;
-    const { diagram, selectedNodes, selectedEdges } = session.store.getState();
+    const { diagram, selectedNodes, selectedEdges } = session.getState();
     const shared = store.getState().isHidden
       ? { ...emptyPresence, ...(local.isLaser && { isLaser: true, pointer: local.pointer }) }
       : { ...local, selected: [...selectedNodes, ...selectedEdges] };
@@ -79,7 +79,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
     send();
     const { others, canPoint } = store.getState();
     // Switch off the laser pointer when its button is hidden, because the user no longer can.
-    if ((others.length === 0 || !canPoint) && session.store.getState().tool === "laser") session.setTool("select");
+    if ((others.length === 0 || !canPoint) && session.getState().tool === "laser") session.setTool("select");
   }
 
   const cleanups = [

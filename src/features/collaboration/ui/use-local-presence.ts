@@ -17,7 +17,7 @@ export function useBroadcastPointer(presence: Presence, frame: HTMLElement): voi
         type,
         ({ clientX, clientY, buttons }) => {
           const point = view.toCanvas({ x: clientX, y: clientY });
-          const isLaser = buttons === 1 && session.store.getState().tool === "laser";
+          const isLaser = buttons === 1 && session.getState().tool === "laser";
           presence.report({ pointer: roundPoint(point), isLaser });
         },
         options,

@@ -2,7 +2,7 @@ import { palettes } from "#src/core/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type BoxesById, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
 import { allDiagrams } from "../../all-diagrams.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
@@ -75,7 +75,7 @@ function writePage(input: ExportInput, index: number): string {
   ].join("\n");
 }
 
-function writeShape(shape: ExportShape, boxes: ReadonlyMap<string, Box>): string {
+function writeShape(shape: ExportShape, boxes: BoxesById): string {
   const { key, label, description, form, parent = "1", box, record } = shape;
   const { width, height } = box;
   const origin = boxes.get(parent) ?? zeroPoint;
@@ -99,7 +99,7 @@ function writeShape(shape: ExportShape, boxes: ReadonlyMap<string, Box>): string
   );
 }
 
-function writeArrow(arrow: ExportArrow, boxes: ReadonlyMap<string, Box>): string {
+function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
   const { key, label, record, source, target, strokeStyle, points } = arrow;
   const [first, last] = [points[0], points.at(-1)];
   const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));

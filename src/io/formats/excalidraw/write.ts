@@ -1,5 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, containsBox, pointBox, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type Box, type BoxesById, containsBox, pointBox, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
@@ -85,7 +85,7 @@ function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileD
   return [{ ...main, boundElements, customData: { plimsoll: { ...record, exportedStyle }, ...fileData } }, ...labels];
 }
 
-function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: ReadonlyMap<string, Box>): readonly object[] {
+function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): readonly object[] {
   const { key, style, record, source, target, strokeStyle, points } = arrow;
   const [start = zeroPoint] = points;
   // Excalidraw unbinds an elbow arrow that has no `fixedPoint`.

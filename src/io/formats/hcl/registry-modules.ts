@@ -1,3 +1,4 @@
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { iterate } from "./evaluator.ts";
 import { callFunction } from "./functions.ts";
 import {
@@ -17,7 +18,7 @@ type Add = (type: string, name: string, fields: object) => string;
 /** The resource that a module creates. Most inputs have the names of its attributes. */
 interface StandIn {
   readonly type: string;
-  readonly defaults?: Readonly<Record<string, unknown>>;
+  readonly defaults?: UnknownRecord;
   /** Attributes by the input that sets them. */
   readonly renames?: Readonly<Record<string, string>>;
   /** Supporting resources by the input that lists them, each with its attribute that refers to this resource. */
