@@ -380,7 +380,7 @@ test("beyond the work budget, a note replaces the ranges", () => {
 });
 
 test("a blocking worker reaches a measured capacity above its default", () => {
-  const design = sketchFrom("users writes 30/s -> queue -> alerts worker x1 (250 rps each) -> redis");
+  const design = sketchFrom("users 30/s -> queue -> alerts worker x1 (250 rps each, blocking I/O: yes) -> redis");
   expect(design.nodes.get("alerts-worker")?.settings).toMatchObject({ holdsWorkerWhileWaiting: true });
   // Each job takes 16 ms, plus about 0.7 ms for the call.
   expectRange(rangesOf(design).maxPerSecond, [240, 240], 0.06);

@@ -263,8 +263,18 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
       ],
     };
   }
+  const question = `Does ${name} block during its calls?`;
+  if (values["holdsWorkerWhileWaiting"] === false) {
+    return {
+      question,
+      label: "non-blocking I/O",
+      reason: `Guessed because the capacity that you set for ${name} includes its calls.`,
+      effect: "Slow calls don't lower its throughput",
+      alternatives: [{ label: "blocking I/O", values: { holdsWorkerWhileWaiting: true } }],
+    };
+  }
   return {
-    question: `Does ${name} block during its calls?`,
+    question,
     label: "blocking I/O",
     reason: `Guessed because each worker of ${name} usually waits for each call before it takes the next job.`,
     effect: "Slow calls lower its throughput",

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -17,7 +18,8 @@ test.each([
   ["sqs -> sidekiq worker x1 (4 vCPU) 400 ms", 20 / 0.4],
   ["sqs -> celery worker x1 (4 vCPU) -> redis", 8 / 0.05],
   ["sqs -> worker x1 (4 vCPU) 3 s -> redis", 4 / 3],
-  ["kafka -> worker x1 500 rps each -> partner (external) 10 ms", 20 / 0.05],
+  ["kafka -> worker x1 500 rps each -> partner (external) 10 ms", 500],
+  ["sqs -> celery worker x1 50 rps each -> partner (external) 300 ms", 50],
   ["sqs -> worker x1 on L4 30 s", 1 / 30],
   ["kafka -> transcoder x1 (4 vCPU) -> redis", 4 / 0.04],
 ])("guesses the throughput of the worker in %s", (text, perSecond) => {
@@ -39,4 +41,11 @@ test("keeps the speed if the type is confirmed, and the defaults if it was alway
 test("a service's workers are busy for the latency that the user set", () => {
   const { nodes } = lowLoadReport(sketchFrom("users 2/s -> api -> renderer (4 workers) x2 3 s"));
   expect(indexById(nodes).get("renderer")?.capacityPerSecond).toBeCloseTo((2 * 4) / 3, 2);
+});
+
+test("a blocking framework doesn't lower the capacity that the user set", () => {
+  const design = sketchFrom("users 2/s -> rails app x6 50 rps each -> partner (external) 300 ms");
+  const report = lowLoadReport(design);
+  expect(indexById(report.nodes).get("rails-app")?.capacityPerSecond).toBeCloseTo(300);
+  expect(listGuesses(design, report)).toContainEqual(expect.objectContaining({ label: "non-blocking I/O" }));
 });

@@ -1,5 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { servedModelOf } from "#src/core/component-api/models/model-server.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
 import { replicaSetting } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
@@ -11,6 +12,8 @@ import { areInDifferentRegions, isBackingKind, isReplication, type SketchNode } 
 import { guessFromConnections, guessFromName, guessHitRatio, settingsOf } from "./product-guesses.ts";
 import { isAuthorizer } from "./serving-nodes.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
+
+const blocking = "holdsWorkerWhileWaiting";
 
 /** Cached because validating settings is slow and an edit leaves most nodes unchanged. */
 const results = new WeakMap<DesignNode, { readonly inputs: string; readonly result: DesignNode }>();
@@ -78,8 +81,11 @@ function withGuesses(
     if (inputTokens) fill({ inputTokens, ...(outputTokens ? { outputTokens } : {}) }, "tokens");
   }
   fill(behavior, "worker");
-  if (kind === "worker" || (kind === "service" && hasBusyWorkers(record, settings)))
-    fill({ holdsWorkerWhileWaiting: true }, "worker");
+  if (kind === "worker" || kind === "service") {
+    const blocks = guessBlocking(record, kind, settings);
+    if (blocks === false && guessed[blocking]) settings = omit(settings, blocking);
+    if (blocks !== undefined) fill({ [blocking]: blocks }, "worker");
+  }
   fill(replication, "replica");
   // The text syntax makes this guess, because only it knows that the standbys came from an instance count.
   if (record.guessed?.["shards"] === "replica" && !("instances" in settings)) fill({ shards: 1 }, "replica");
@@ -90,11 +96,19 @@ function withGuesses(
   return sameJson(result, record) ? record : result;
 }
 
-/** "4 workers, 3 s" means that each request takes a worker for 3 s, unless a framework or a capacity says otherwise. */
-function hasBusyWorkers({ calibrated, guessed }: DesignNode, settings: Settings): boolean {
-  if (calibrated !== undefined) return guessed?.["holdsWorkerWhileWaiting"] === "worker";
+/** Returns undefined to keep the default of the type or the product. */
+function guessBlocking(record: DesignNode, kind: string, settings: Settings): JsonValue | undefined {
+  // Calibrated values were fitted to the earlier guess.
+  if (record.calibrated !== undefined)
+    return record.guessed?.[blocking] === "worker" ? record.settings?.[blocking] : undefined;
+  const own = userSettings(record);
+  // A capacity without a number of slots already includes the calls, so blocking on them would lower it.
+  if ("capacityPerSecond" in own && !("concurrency" in own))
+    return resolve(kind, settings)[blocking] ? false : undefined;
+  // "4 workers, 3 s" means that each request takes a worker for 3 s, unless a framework or a capacity says otherwise.
   const { concurrency, latencyMs, capacityPerSecond, productId } = settings;
-  return Boolean(concurrency && latencyMs) && (capacityPerSecond ?? productId) === undefined;
+  const hasBusyWorkers = concurrency && latencyMs && (capacityPerSecond ?? productId) === undefined;
+  return kind === "worker" || hasBusyWorkers ? true : undefined;
 }
 
 /** Whether only the type's default, and no standby or vendor's guarantee, makes a failover to a replica automatic. */

@@ -2,7 +2,6 @@ import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { clamp } from "#src/core/util/numbers.ts";
 import type { SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 
@@ -22,17 +21,13 @@ export function guessWorkerSpeed(node: SketchNode): Settings {
   // A type in text keeps its defaults, so that exported text keeps its results. Confirming a guess keeps the speed.
   if (!isGuessed(record, "kind") && record.from === undefined && earlier.length === 0) return {};
   const own = userSettings(record);
-  if ("batchSize" in own || hasServicePercentiles(own)) return {};
-  const guessed = speedFromEvidence(node, own);
-  if (!("capacityPerSecond" in own)) return guessed;
-  // With the default four slots, the calls of a job would keep the worker far below the capacity that the user set.
-  return "productId" in guessed && !("latencyMs" in own)
-    ? { concurrency: clamp(Math.round(Number(own["capacityPerSecond"]) * jobSeconds), 4, 64) }
-    : {};
+  return "batchSize" in own || "capacityPerSecond" in own || hasServicePercentiles(own)
+    ? {}
+    : speedFromEvidence(node, own);
 }
 
-/** The default job time. By Little's law, it turns a capacity into a number of concurrent jobs. */
-const jobSeconds = 0.04;
+/** The default job time. */
+const jobMs = 40;
 
 function speedFromEvidence({ name, incoming, outgoing }: SketchNode, own: Settings): Settings {
   const gpu = findMachine(String(own["machine"] ?? ""))?.gpu;
@@ -41,7 +36,7 @@ function speedFromEvidence({ name, incoming, outgoing }: SketchNode, own: Settin
   if (name.has("sidekiq")) return { productId: "sidekiq" };
   const calls = outgoing.filter(({ values }) => values.get("mode") !== "asynchronous");
   // A long job is assumed to compute, unless each one calls a third party.
-  if (Number(own["latencyMs"]) > 1000 * jobSeconds)
+  if (Number(own["latencyMs"]) > jobMs)
     return calls.some(({ target, values }) => target.role === "external" && !(Number(values.get("calls")) < 1))
       ? { productId: "io-bound" }
       : {};
