@@ -4,7 +4,6 @@ import { fail, succeed } from "#src/core/util/result.ts";
 import type { EncryptedRoom } from "#src/editor/session/encrypted-room.ts";
 import { genericFailure } from "#src/features/interview/model/curveballs/generic-failures.ts";
 import { throwCurveballEvents } from "#src/features/interview/model/curveballs/throw-curveball.ts";
-import { interviewer } from "#src/features/interview/model/recording/recording.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { startRecording } from "#tests/support/interview/recording.ts";
 import { openInterviewLog } from "./interview-log.ts";
@@ -19,9 +18,9 @@ afterEach(() => void vi.useRealTimers());
 
 const openLog = () =>
   openInterviewLog({
-    stored: { recording, me: interviewer, boardId: "board", elapsedMs: 0 },
+    stored: { recording, me: "interviewer", boardId: "board", elapsedMs: 0 },
     isStored: true,
-    by: interviewer,
+    by: "interviewer",
     clock: { nowMs: () => Date.now() },
     room: { send() {}, listen() {}, close() {} },
     storage: { save: async () => succeed(null) },

@@ -99,7 +99,7 @@ test.each([
 ])("a new database repairs a cache outage only if it can serve the reads: %s", async (text, holds) => {
   const outage = genericFailure("cache", { type: "down", parts: ["cache"] }, "");
   const { event, request } = await prepare("url-shortener", `Browsers -> lb -> API\n${text}`, outage.id, outage);
-  const among = event.curveball.among?.filter((id) => !["postgres", "cassandra"].includes(id));
+  const among = (event.curveball.among ?? []).filter((id) => !["postgres", "cassandra"].includes(id));
   const result = recoveryOf(request, { ...event, curveball: { ...event.curveball, among } });
   expect([result.holds, result.found.includes("is overloaded")]).toEqual([holds, !holds]);
 });
