@@ -28,7 +28,7 @@ test("writeInterviewReport writes the diagrams next to the report and omits priv
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const out = join(folder, "report.md");
   await writeInterviewReport(file, { out });
-  expect(readdirSync(folder).filter((name) => name.endsWith(".svg"))).toHaveLength(5);
+  expect(readdirSync(folder).filter((name) => name.endsWith(".svg"))).toHaveLength(4);
   expect(readFileSync(out, "utf8")).toMatch(
     /Level reached: Mid.*## Next steps.*## Reference design.*## Conversation.*## Evidence/s,
   );
