@@ -19,6 +19,12 @@ const folder = builtFolder || `node_modules/.cache/plimsoll/e2e-${port}`;
 const buildFlags = `${builtFolder ? "--skip-build" : "--temporary"} --folder ${folder}`;
 const baseUrl = `http://localhost:${port}/`;
 
+// Both save CPU time. The pinned Chromium emulates a GPU, and most pages close before optimized code pays off.
+const args = [
+  "--disable-gpu",
+  "--js-flags=--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000 --min-semi-space-size=16 --no-parallel-scavenge",
+];
+
 export default defineConfig({
   metadata: { folder },
   testDir: ".",
@@ -44,7 +50,7 @@ export default defineConfig({
         },
       ],
     },
-    launchOptions: { executablePath: process.env.PLIMSOLL_CHROMIUM },
+    launchOptions: { executablePath: process.env.PLIMSOLL_CHROMIUM, args },
     // Tracing takes up to half of a test's time. To debug a failure, pass `--trace on`.
     trace: "off",
     video: "off",
