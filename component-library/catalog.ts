@@ -1,6 +1,5 @@
 import type { Category, ComponentKind } from "#src/core/component-api/kind.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
-import { indexById } from "#src/core/util/collections.ts";
 
 const definitionModules = import.meta.glob<ComponentKind>("./*/definition.ts", { eager: true, import: "default" });
 
@@ -23,8 +22,10 @@ function comparePaletteOrder(first: ComponentKind, second: ComponentKind): numbe
 }
 
 /** All component types by ID, in palette order. */
-export const catalog: ReadonlyMap<string, ComponentKind> = indexById(
-  Object.values(definitionModules).sort(comparePaletteOrder),
+export const catalog: ReadonlyMap<string, ComponentKind> = new Map(
+  Object.values(definitionModules)
+    .sort(comparePaletteOrder)
+    .map((kind) => [kind.id, kind]),
 );
 
 /** Component type lookups for the code that parses and edits designs. */

@@ -3,7 +3,6 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import type { FluidNetwork } from "#src/core/transient/fluid-network.ts";
 import { RequestLog } from "#src/core/transient/request-log.ts";
 import { isMoreLoad } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
@@ -63,8 +62,8 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
   const sources = settled.compiled.model.journeyIds.map((id) => resolved.design.journeys.get(id)?.source);
   return withReplicaLoads(settled.loads()).flatMap(({ id, demandUtilization, blockedBy, limitBasis }): AnswerMark[] => {
     // A client's card shows its normal rate.
-    const sentIn = ({ offered }: FluidNetwork): number => sum(offered.filter((_, index) => sources[index] === id));
-    const multiple = sentIn(result.network) / sentIn(normalNetwork);
+    const sentIn = (offered: readonly number[]): number => sum(offered.filter((_, index) => sources[index] === id));
+    const multiple = sentIn(result.network.offered) / sentIn(normalNetwork.offered);
     if (multiple > 1.05)
       return [{ node: id, role: "changed", label: `${formatMultiple(multiple)} traffic`, utilization: null }];
     const node = resolved.nodeById.get(id);
