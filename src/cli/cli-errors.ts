@@ -25,7 +25,5 @@ export function formatErrorLine(file: string, problem: Problem): string {
 /** Formats a parser warning as `file:line:column: JSON path: message`. */
 export function formatWarningLine(file: string, note: ParseWarning): string {
   const position = note.line === undefined ? "" : `:${note.line}:${note.column ?? 1}`;
-  // The root path adds nothing to a position, and text has no other.
-  const path = position !== "" && note.path === "$" ? "" : `${note.path}: `;
-  return `${file}${position}: ${path}${note.message.replace(/\.$/, "")}`;
+  return `${file}${position}: ${note.path}: ${note.message.replace(/\.$/, "")}`;
 }
