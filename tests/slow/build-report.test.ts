@@ -216,7 +216,9 @@ describe.each(realisticDesigns.filter(({ id }) => id === "food"))("the report fo
 
   test("has costs that add up to the total, within their three digits", () => {
     const costs = rowsBelow("cost").map(([, cost = ""]) => Number(cost.replace("at least ", "").replace(/[$,]/g, "")));
-    expect(costs.pop()).toBe(Number(report.cost.monthlyTotal?.toPrecision(2)));
+    // The total is a lower bound, so it's rounded down to two digits.
+    expect(rowsBelow("cost").at(-1)?.[1]).toContain("at least");
+    expect(costs.pop()).toBe(Math.floor((report.cost.monthlyTotal ?? 0) / 1000) * 1000);
     expect(sum(costs) / (report.cost.monthlyTotal ?? 0)).toBeCloseTo(1, 2);
   });
 });
