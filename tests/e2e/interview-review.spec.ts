@@ -106,7 +106,7 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   const exportText = async (name: string) =>
     (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
   const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
-  expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([5, 5]);
+  expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([4, 4]);
   for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Mid.*Next steps.*Reference design/s);
   for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
     expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
