@@ -98,6 +98,10 @@ test("two people draw and type at once, one reconnects, and answers and notes st
 
   const candidate = await openInNewContext(browser, faults, link);
   recordRequests(candidate);
+  // The editor loads these after its first analysis. On localhost, no service worker has them for an offline page.
+  const preloads = [/\/inspector-[\w-]{8}\.js$/, /\/synonym-tables-/].map((path) =>
+    candidate.waitForEvent("requestfinished", { predicate: (request) => path.test(request.url()), timeout: 0 }),
+  );
   await expect(candidate.getByRole("heading")).toHaveText(
     "Kim Okafor invited you to a 45-minute interview",
     longTimeout,
@@ -128,6 +132,7 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await expect(conversation).toContainText("clicks 10 per day", longTimeout);
   await writeNote(interviewer, secret);
 
+  await Promise.all(preloads);
   await candidate.context().setOffline(true);
   await Promise.all([quickAdd(candidate, "API -> Bravo"), quickAdd(interviewer, "API -> Charlie")]);
   await Promise.all([sendMessage(candidate, "I added Bravo"), sendMessage(interviewer, "What calls Charlie?")]);
