@@ -227,7 +227,7 @@ test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: 
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
   await press(page, "Simulate");
-  await page.waitForTimeout(4000);
+  await expect(page.getByText(/^(?:[3-9]|\d\d)\ss\sof\s60\ss$/)).toBeVisible({ timeout: 40_000 });
   const { bytes } = await captureDownload(page, () => runCommand(page, "Export simulation as GIF"));
   const animation = await page.evaluate(async (base64) => {
     const decoder = new ImageDecoder({
