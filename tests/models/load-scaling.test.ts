@@ -10,6 +10,7 @@ import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/core/metrics/head
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { runCli } from "#tests/support/run-cli.ts";
@@ -51,6 +52,13 @@ function expectSameResults(slid: AnalysisReport, typed: AnalysisReport) {
 }
 
 const chain = (rate: number) => sketchFrom(`client ${rate}/s -> lb -> gateway -> service -> database`);
+
+it("a database's rate is its callers' demand while an overloaded worker holds back writes", () => {
+  const text =
+    "users reads 100/s -> api -> db (mysql, 2 read replicas); hook writes 40/s -> queue -> worker x1 10 rps each -> db";
+  const { nodes } = reportOf(sketchFrom(text));
+  expect(withReplicaLoads(nodes).find(({ id }) => id === "database")?.demandPerSecond).toBeCloseTo(140, 6);
+});
 
 describe("the load slider", () => {
   it("keeps readable rates that add up to the total", () => {

@@ -5,6 +5,8 @@ import type { NodeReport } from "./analysis-report.ts";
 export interface NodeDemand {
   /** Arrival rate plus the requests that an overloaded caller holds back. Excludes what an upstream rate limit rejects. */
   readonly demandPerSecond: number;
+  /** The reads in that demand. Set for replicas whose traffic is held back. */
+  readonly readDemandPerSecond?: number;
   /** Demand divided by capacity, at the busiest instance. At most 1 if `blockedBy` is set. */
   readonly demandUtilization: number;
   /** ID of the overloaded component that this one's threads or connections wait for. */
@@ -69,8 +71,8 @@ export interface NodeCanvasMetrics extends NodeLoad {
 }
 
 /** Returns the reads that replicas get, plus those that an overloaded caller holds back. */
-export function readDemandOf({ readsPerSecond = 0, demandPerSecond, arrivalsPerSecond }: NodeLoad): number {
-  return readsPerSecond * (arrivalsPerSecond > 0 ? demandPerSecond / arrivalsPerSecond : 1);
+export function readDemandOf({ readsPerSecond = 0, readDemandPerSecond = readsPerSecond }: NodeLoad): number {
+  return readDemandPerSecond;
 }
 
 /**

@@ -13,6 +13,7 @@ import { mapValues, maxBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { operationRates } from "./operation-rates.ts";
 import { type LoadIndependent, stationResultOf } from "./solved-design.ts";
 
 /** Lazy, because the search for saturation loads is slow and only a saturated thread pool needs it. */
@@ -22,6 +23,7 @@ interface Arrivals {
   readonly arrivalsPerSecond: number;
   readonly capacityPerSecond: number | null;
   readonly offeredUtilization: number;
+  readonly readsPerSecond?: number | undefined;
 }
 
 /** Blocked callers and timeouts hold an overloaded resource just below 100% busy. */
@@ -53,7 +55,14 @@ export function nodeDemands(
     return (solution.limiters[limit.limiter]?.offeredUtilization ?? 0) * (admitted?.limiters[limit.limiter] ?? 1);
   };
   const failingDeliveries = once(() => nodesBehindFailedDeliveries(compiled.model, solution));
-  return (node, { arrivalsPerSecond, capacityPerSecond, offeredUtilization }) => {
+  const demandedReads = once(
+    () =>
+      operationRates(
+        compiled,
+        demandedSolution(compiled, solution, () => true),
+      ).reads,
+  );
+  return (node, { arrivalsPerSecond, capacityPerSecond, offeredUtilization, readsPerSecond }) => {
     const highest = Math.max(demands[compiled.stationOfNode[node] ?? -1] ?? 0, limitDemandOf(node));
     // Threads that never return have no capacity to divide by, but all of them are in use.
     const demand = Number.isFinite(highest) ? highest : 1;
@@ -62,6 +71,7 @@ export function nodeDemands(
     const blockedBy = compiled.model.nodeIds[blockers.get(node) ?? -1];
     return {
       demandPerSecond: Math.max(arrivalsPerSecond, isHeldBack ? demand * capacityPerSecond : 0),
+      ...(isHeldBack && readsPerSecond !== undefined && { readDemandPerSecond: demandedReads()[node] ?? 0 }),
       demandUtilization: blockedBy === undefined ? utilization : Math.min(1, utilization),
       ...(limitDemandOf(node) > 1 + rounding && {
         exceedsRateLimit: true,
@@ -152,9 +162,15 @@ function admittedFractions(compiled: CompiledDesign, solution: Solution) {
  */
 export function billedSolution(compiled: CompiledDesign, solution: Solution): Solution {
   if (!solution.stations.some(isExceeded) && !solution.limiters.some(isExceeded)) return solution;
-  const { visits, attempts, arrivals } = demandSolver(compiled, solution).limitedBy(
-    ({ node }) => !("byOperation" in (compiled.rateLimits.get(node) ?? {})),
-  );
+  return demandedSolution(compiled, solution, ({ node }) => !("byOperation" in (compiled.rateLimits.get(node) ?? {})));
+}
+
+function demandedSolution(
+  compiled: CompiledDesign,
+  solution: Solution,
+  applies: (limiter: Limiter) => boolean,
+): Solution {
+  const { visits, attempts, arrivals } = demandSolver(compiled, solution).limitedBy(applies);
   return {
     ...solution,
     routines: solution.routines.map((routine, index) => ({

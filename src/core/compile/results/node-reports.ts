@@ -188,7 +188,12 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
       capacityPerSecond,
       offeredUtilization,
     } = trafficOf(node, station);
-    const demand = demandOf(index, { arrivalsPerSecond: allPerSecond, capacityPerSecond, offeredUtilization });
+    const demand = demandOf(index, {
+      arrivalsPerSecond: allPerSecond,
+      capacityPerSecond,
+      offeredUtilization,
+      readsPerSecond,
+    });
     if (station === undefined)
       return {
         ...passThroughMetrics,
