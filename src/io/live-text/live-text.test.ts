@@ -69,6 +69,13 @@ describe("a canvas edit changes only its own words", () => {
     expect(opened.ok && showText(opened.value).text).toBe(text.replace("mailer", "Sender"));
   });
 
+  it("but replaces a schedule that can't express the new rate", () => {
+    const kiosks = editText(emptyDesign(), "240 kiosks at 1/min each -> api").design;
+    expect(showText(run(setRate, { source: "kiosks", ratePerSecond: 8.0015 }, kiosks)).text).toBe(
+      "kiosks 8.0015/s -> api",
+    );
+  });
+
   it("in an export", () => {
     const source = writeTextSyntax(shop).replace(/\}\n$/, "\n  Redis # Sessions\n  # Draft\n}\n");
     const exported = editText(emptyDesign(), source).design;

@@ -31,8 +31,11 @@ export function restateNodes(comparison: Comparison, hasGuessedTypes = false): r
     const typed = sliceOf(text, own.span);
     const { bare, listed } = writeNodeFacts(wanted, id, pathsOf(mismatches));
     const isRepeated = [...bare, ...listed].some((item) => text.slice(own.at.to, own.span.to).includes(item));
+    // A second rate would override a schedule, but leave its words in the text.
     const isBlocked = (each: Mismatch): boolean =>
-      each.path === "kind" ? mentions.some(({ typeText }) => typeText) : isWritten(each) && each.wanted === undefined;
+      each.path === "kind"
+        ? mentions.some(({ typeText }) => typeText)
+        : isWritten(each) && (each.wanted === undefined || each.path === "rate");
     if (isRepeated || mismatches.some(isBlocked)) return stripValues(comparison, mentions);
     const items = listed.join(", ");
     const withItems = typed.endsWith(")") ? `${typed.slice(0, -1)}, ${items})` : `${typed} (${items})`;
