@@ -90,6 +90,7 @@ test("a surge shows its load on the components of every journey", async () => {
   const surge = genericFailure("surge", { type: "traffic", amount: 3 }, "");
   const { result } = await prepare("food-delivery", delivery, surge.id, surge);
   expect(result.marks?.map(({ node }) => node)).toEqual(expect.arrayContaining(["order-service", "location-service"]));
+  expect(result.marks).toContainEqual(expect.objectContaining({ node: "couriers", label: "More traffic" }));
 });
 
 test.each([

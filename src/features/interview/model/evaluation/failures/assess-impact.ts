@@ -123,6 +123,11 @@ export function assessImpact(
     ...after.nodes
       .filter(isBusier)
       .flatMap((node) => (targetsOf(effects).includes(ownerId(node.id)) ? [] : { ...markLoad(node), role: null })),
+    ...after.journeys.flatMap(({ id, offeredPerSecond }) =>
+      offeredPerSecond > 1.05 * (itemById(before.report.journeys, id)?.offeredPerSecond ?? 0)
+        ? mark(design.journeys.get(id)?.source ?? "", "More traffic", "changed")
+        : [],
+    ),
     ...loaded.filter((node) => node.demandUtilization > utilizationTarget).map(markLoad),
     ...path.nodes
       .slice(0, 1)
