@@ -81,10 +81,10 @@ export const typstStyle = (paper: PaperSize, hasAttachment: boolean): string => 
   }
   if note != "" [\\ #quiet(note)]
 }
-#let rows(widths, sides, is-breakable, head, ..cells) = {
+#let rows(widths, sides, is-breakable, is-short, head, ..cells) = {
   set text(size: if head.len() > 7 { ${note}pt } else { ${table}pt })
   set table.cell(breakable: is-breakable)
-  block(table(
+  block(breakable: not is-short, table(
     columns: widths, align: (x, y) => sides.at(x) + if y == 0 { bottom } else { top },
     inset: (x, _) => (
       left: if x > 0 and sides.at(x) == left and sides.at(x - 1) == right { 8pt } else { 0pt },

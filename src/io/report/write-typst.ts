@@ -109,7 +109,8 @@ function renderBlock(block: Block, draw: Draw): string {
       // Allow page breaks in cells only if a cell might be taller than a page.
       const isBreakable = block.rows.some((row) => row.some((cell) => richCell(cell).text.length > 900));
       const rows = block.rows.map((row) => row.map((cell) => `${renderCell(cell)},`).join(""));
-      return `#rows((${widths}), (${alignments}), ${isBreakable}, (${toStringLiterals(block.columns.map(({ title }) => title))}),\n${rows.join("\n")})`;
+      const isShort = rows.length <= 6 && rows.join("").length < 1500 && !isBreakable;
+      return `#rows((${widths}), (${alignments}), ${isBreakable}, ${isShort}, (${toStringLiterals(block.columns.map(({ title }) => title))}),\n${rows.join("\n")})`;
     }
     case "appendix":
       return `#heading(level: 2, ${toStringLiteral(block.title)}) <appendix>\n\n${renderBlocks(block.blocks, draw)}`;
