@@ -87,7 +87,7 @@ function Total({ design, report }: ReportViewProps) {
             <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
               {formatTotal(monthlyByUse, report.cost)}
             </MetricLink>{" "}
-            is usage-based.
+            is usage-based, not counting storage.
           </>
         )}{" "}
         {isolateRtl(formatCostExclusions(design, { ...report, cost }))}
