@@ -96,6 +96,13 @@ describe("the lead fixes", () => {
     expect(fixes).toMatchObject([{ title: "Reduce the processing time of API", edits: [] }]);
   });
 
+  test("solve no variants of a design that reached the work limit", () => {
+    const state = solveText("users 500/s -> api x1 100 rps each");
+    const limited = { ...state, report: { ...state.report, omitted: [{ what: "means" as const }] } };
+    expect(leadFixes(state)[0]?.edits).toHaveLength(1);
+    expect(leadFixes(limited)).toMatchObject([{ edits: [] }]);
+  });
+
   test("name the cause if errors miss an SLO", async () => {
     const fixes = leadFixes(solve(await templateDesign("local-disks")));
     expect(fixes).toMatchObject([{ outcome: expect.stringContaining("can't find files") }]);

@@ -52,7 +52,7 @@ export function leadFixes(state: SolvedState, shown = refineMetrics(state).metri
 export function componentFixes(state: SolvedState, node: string): readonly LeadFix[] {
   const verified: VerifiedFix[] = [];
   const isSolved = (): boolean => verified.some(({ shortfall }) => shortfall === 0);
-  for (const relief of reliefsFor(state, node, actionBudget(state.design), isSolved)) {
+  for (const relief of reliefsFor(state, node, actionBudget(state), isSolved)) {
     const fix = verify(state, node, relief);
     if (fix !== null) verified.push(fix);
   }

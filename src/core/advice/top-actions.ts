@@ -7,6 +7,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
+import { hasOnlyLoads } from "#src/core/metrics/text/describe-unsolved.ts";
 import { missedSlos, sloUsage } from "#src/core/metrics/text/format-verdict.ts";
 import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -58,7 +59,7 @@ const maxFullySearchedNodes = maxAnalyzedNodes / 40;
  * @param shown the report that the reader sees, which a short simulation may have refined
  */
 export function topActions(state: SolvedState, shown: AnalysisReport = refinedReport(state)): readonly TopAction[] {
-  const budget = actionBudget(state.design);
+  const budget = actionBudget(state);
   const actions: TopAction[] = [];
   const topics = new Set<string>();
   let current = { state, shown };
@@ -117,13 +118,14 @@ function withoutRareJobs(design: Design, report: AnalysisReport): AnalysisReport
   };
 }
 
-export function actionBudget({ nodes }: Design): VariantBudget {
-  return new VariantBudget(Math.max(1, maxAnalyzedNodes / nodes.size));
+/** If the design itself is too large to solve, so is each variant, and no change can be checked. */
+export function actionBudget({ design, report }: SolvedState): VariantBudget {
+  return new VariantBudget(hasOnlyLoads(report) ? 0 : Math.max(1, maxAnalyzedNodes / design.nodes.size));
 }
 
 /** Returns changes that each bring a failing design closer to passing, best first. */
 export function alternativeCorrections(state: SolvedState, shown: AnalysisReport, count: number): readonly TopAction[] {
-  return bestCorrections(state, shown, actionBudget(state.design), count).map((step) => actionOf(state, shown, step));
+  return bestCorrections(state, shown, actionBudget(state), count).map((step) => actionOf(state, shown, step));
 }
 
 function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant, refined }: Step): TopAction {

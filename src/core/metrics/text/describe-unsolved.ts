@@ -3,6 +3,11 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 
+/** Whether even a coarse solution exceeded the work budget. */
+export function hasOnlyLoads({ omitted = [] }: Pick<HeadlineReport, "omitted">): boolean {
+  return omitted.some(({ what }) => what === "means");
+}
+
 /**
  * Explains why a report has no metrics, as a summary and a cause without periods. Returns null if the report is solved.
  */
@@ -11,8 +16,8 @@ export function describeUnsolved(
   report: HeadlineReport,
 ): { readonly summary: string; readonly cause: string } | null {
   if (report.isUnsolved !== true) return null;
-  if (report.omitted?.some(({ what }) => what === "means") === true)
-    return { summary: "Only loads were computed", cause: "The analysis reached its work limit" };
+  if (hasOnlyLoads(report))
+    return { summary: "Only loads were computed", cause: "The design is too complex to solve" };
   const busiest = report.nodes.reduce<NodeHeadline | null>(
     (busiestSoFar, node) => (node.demandUtilization > (busiestSoFar?.demandUtilization ?? 1) ? node : busiestSoFar),
     null,
