@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
@@ -11,6 +12,7 @@ import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { runCli } from "#tests/support/run-cli.ts";
@@ -94,8 +96,13 @@ describe("the load slider", () => {
 
   const cases = [...sampleOf(realisticDesigns, 5), ...generatedDesigns(bySize({ small: 2, full: 30 }))];
   it.each(cases)("matches the kept load in $id", ({ open }) => {
+    // A preview scales a scheduled call with its caller's traffic, but a kept load guesses its fraction again.
+    const edges = mapValues(open().edges, (edge) =>
+      edge.guessed?.["calls"] === "schedule" ? confirmGuesses(edge, ["calls"]) : edge,
+    );
+    const design = { ...open(), edges };
     for (const load of bySize({ small: [2.5], full: [0.3, 2.5, 20] }))
-      expectSameResults(slide(open(), load), reportOf(withKeptLoad(open(), load)));
+      expectSameResults(slide(design, load), reportOf(withKeptLoad(design, load)));
   });
 });
 

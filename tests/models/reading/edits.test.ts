@@ -99,8 +99,13 @@ describe("a typed chain with a rate", () => {
           const [before, after] = [read([], enter(lines.slice(0, -1))), read(lines, enter(lines))];
           after.expectRate(path.at(-2) ?? "", path.at(-1) ?? "", client.total);
           const targets = [sketch.store, sketch.cache?.name, sketch.queue, ...sketch.calls.map(({ target }) => target)];
-          for (const target of targets)
-            if (target) after.expectRate(sketch.service, target, before.rate(sketch.service, target));
+          for (const target of targets.filter(Boolean) as string[]) {
+            const rate = before.rate(sketch.service, target);
+            // Every client sends telemetry and authenticates, so a new one can only add to these calls.
+            if (["datadog", "auth0"].includes(target))
+              expect(after.rate(sketch.service, target), after.text).toBeGreaterThanOrEqual(0.99 * rate);
+            else after.expectRate(sketch.service, target, rate);
+          }
         },
         5,
       );
