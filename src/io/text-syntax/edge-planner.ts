@@ -41,7 +41,7 @@ export class EdgePlanner {
   readonly #labeledIds = new Set<string>();
   /** The call conditions, such as "on write", that this text set, by edge ID. */
   readonly #conditions = new Map<string, JsonValue>();
-  readonly #fractions = new Map<string, { readonly fraction: number; readonly calls: number | undefined }>();
+  readonly #fractions = new Map<string, Readonly<{ at: TextRange; fraction: number; calls: number | undefined }>>();
   readonly #dashed = new Set<string>();
 
   constructor(draft: Draft, groups: GroupResolver, warn: Warn) {
@@ -91,7 +91,7 @@ export class EdgePlanner {
     const { calls, condition } = settings;
     if (condition !== undefined) this.#conditions.set(id, condition);
     if (fraction !== undefined)
-      this.#fractions.set(id, { fraction, calls: typeof calls === "number" ? calls : undefined });
+      this.#fractions.set(id, { at, fraction, calls: typeof calls === "number" ? calls : undefined });
     const edge = this.#set(id, Object.fromEntries(valid));
     if (isNoReply === true && edge !== undefined && edge.drawnOnly !== false && this.#role(edge.target) !== "source") {
       this.#draft.edges.set(id, { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly: false });
@@ -111,7 +111,11 @@ export class EdgePlanner {
     if (this.#fractions.size === 0) return;
     const weighted = findWeightedEdges(inferTraffic(this.#draft.design));
     this.#reweighSiblings(weighted);
-    for (const [id, { fraction, calls = 1 }] of this.#fractions) {
+    for (const [id, { at, fraction, calls = 1 }] of this.#fractions) {
+      if (weighted.has(id) && fraction > 1)
+        this.#warn({ at, text: "One target can't get more than 100% of the requests, so this is a relative weight." });
+      else if (fraction > 1)
+        this.#warn({ at, text: "At more than 100%, some requests make this call again.", isNote: true });
       this.#set(id, weighted.has(id) ? { weight: fraction } : { calls: roundToDigits(fraction * calls, 12) });
     }
   }

@@ -6,7 +6,9 @@ import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";
+import { editText } from "#src/io/live-text/live-text.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { idleReport } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -127,8 +129,11 @@ describe("a router's percentages", () => {
 
   test("get a warning if they total more than 100%", () => {
     forAll(fc.tuple(routing, fc.constantFrom(0, 1)), ([each, unmarked]) => {
-      const { hasWarning, text } = readRouting(each, [...each.shares, 110 - sum(each.shares)], unmarked);
-      expect(hasWarning, text).toBe(true);
+      const last = 110 - sum(each.shares);
+      const { hasWarning, text } = readRouting(each, [...each.shares, last], unmarked);
+      // A design can't tell a share above 100% from a relative weight, so the parser warns about it.
+      if (last > 100) expect(JSON.stringify(editText(emptyDesign(), text).view.problems)).toContain("more than 100%");
+      else expect(hasWarning, text).toBe(true);
     });
   });
 });
@@ -148,7 +153,7 @@ describe("a named product or framework", () => {
   });
 
   test("sets the work per request, whatever its role", () => {
-    const frameworks = oneOf("django", "rails", "node.js", "flask", "spring boot", "express");
+    const frameworks = oneOf("django", "rails", "node.js", "flask", "spring boot", "express.js");
     const cases = fc.tuple(frameworks, oneOf("proxy", "gateway", "api", "backend"), fc.constantFrom(2, 4));
     forAll(
       cases,

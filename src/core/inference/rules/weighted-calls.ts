@@ -81,5 +81,6 @@ export function hasUserShare(edge: SketchEdge): boolean {
   if (total === 0) return false;
   const targets = routedTargets(edge.source);
   // Percentages that add up to 100% without some target divide only one service's requests, as a canary's do.
-  return targets.includes(edge) && (total < 0.999 || targets.every(({ values }) => values.has("weight")));
+  const isWhole = total >= 0.999 && Math.abs(total - Math.round(total)) <= percentTolerance;
+  return targets.includes(edge) && (!isWhole || targets.every(({ values }) => values.has("weight")));
 }
