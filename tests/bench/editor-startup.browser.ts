@@ -35,7 +35,10 @@ async function openNewDesign(context: BrowserContext) {
   await page.goto("/", { waitUntil: "networkidle" });
   await editor;
   // Locating the button after the clock is read would add 10% to the time of the click.
-  const button = await page.getByRole("button", { name: "Blank canvas" }).boundingBox();
+  const blank = page.getByRole("button", { name: "Blank canvas" });
+  await readWhenIdle(page, clock);
+  await blank.scrollIntoViewIfNeeded();
+  const button = await blank.boundingBox();
   if (button === null) throw new Error('The "Blank canvas" button is missing');
   const homeMs = await readWhenIdle(page, clock);
   await page.mouse.click(button.x + button.width / 2, button.y + button.height / 2);

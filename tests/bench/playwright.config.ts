@@ -9,5 +9,6 @@ export default defineConfig({
   workers: 1,
   retries: 0,
   timeout: 1_800_000,
-  use: { ...e2e.use, trace: "off", screenshot: "off" },
+  // Without a limit, a control that has moved would stall a benchmark for half an hour.
+  use: { ...e2e.use, actionTimeout: 60_000, trace: "off", screenshot: "off" },
 });

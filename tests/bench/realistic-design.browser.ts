@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, test } from "@playwright/test";
+import { openJourney } from "../e2e/support/analysis-pane.ts";
 import { dropFile, loadSlider } from "../e2e/support/editor.ts";
 import { compareEditors, readWhenIdle } from "./support/compare-editors.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
@@ -15,8 +16,10 @@ test("opening and editing a realistic design", async ({ browser }) => {
     const { page, timeToTiles, timeSlider } = await openHome(browser, url);
     const openingMs = await timeToTiles(() => dropFile(page, "food.plimsoll.json", food));
     const typingMs: number[] = [];
+    const field = page.getByLabel("Rate of Browse", { exact: true });
+    if (!(await field.isVisible())) await openJourney(page, "Browse");
     for (const rate of rates) {
-      await page.getByLabel("Rate of Browse", { exact: true }).focus();
+      await field.focus();
       await page.keyboard.press("ControlOrMeta+a");
       typingMs.push(await timeToTiles(() => page.keyboard.insertText(rate)));
     }
