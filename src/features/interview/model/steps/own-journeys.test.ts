@@ -177,6 +177,12 @@ test("an availability target goes to the feature that it's about", () => {
   expect(targets).toEqual([0.9995, undefined, undefined]);
 });
 
+test("a general SLO doesn't replace a feature's own", () => {
+  const prompt = bloodBank.replace(/\.$/, ", with 99.95% availability. We need 99.9% uptime.");
+  const targets = unansweredJourneys(blank, round, [], prompt).map(({ availabilityTarget }) => availabilityTarget);
+  expect(targets).toEqual([0.9995, 0.999, 0.999]);
+});
+
 const exams =
   "Design an exam platform. On exam morning 600,000 students sit a paper. Students open exam papers at 2,000 per second, and each student's browser autosaves answers every 20 seconds. Markers submit 300 marks per second. We need 99.99% availability during exams.";
 const examRates = [

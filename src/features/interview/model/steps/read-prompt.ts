@@ -127,7 +127,8 @@ export function readPrompt(clauses: readonly Clause[], features: readonly string
     if (ratePerSecond && named) facts.set(named, { ratePerSecond, ...facts.get(named) });
     if (ratePerSecond && !named && hasOneRate) totalPerSecond = ratePerSecond;
     const slos = readSlos(text);
-    for (const feature of subject ? [subject] : features) facts.set(feature, { ...facts.get(feature), ...slos });
+    if (subject) facts.set(subject, { ...facts.get(subject), ...slos });
+    else for (const feature of features) facts.set(feature, { ...slos, ...facts.get(feature) });
   }
   return { facts, totalPerSecond };
 }
