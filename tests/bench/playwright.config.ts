@@ -9,6 +9,12 @@ export default defineConfig({
   workers: 1,
   retries: 0,
   timeout: 1_800_000,
-  // Without a limit, a control that has moved would stall a benchmark for half an hour.
-  use: { ...e2e.use, actionTimeout: 60_000, trace: "off", screenshot: "off" },
+  use: {
+    ...e2e.use,
+    // The e2e tests delay JIT compilation, which users' browsers don't.
+    launchOptions: { ...e2e.use?.launchOptions, args: ["--disable-gpu"] },
+    // Without a limit, a control that has moved would stall a benchmark for half an hour.
+    actionTimeout: 60_000,
+    screenshot: "off",
+  },
 });
