@@ -81,6 +81,7 @@ export function createEditingHarness([hostTransport, ...guestTransports]: readon
   const first = openSession(designWith(...permanentIds)).session;
   const sessions = [first, ...guestTransports.map(() => followSession(emptyDesign(), "Joining").session)];
   const localWrites = sessions.map((): Write[] => []);
+  const localUndos = sessions.map((): Write[] => []);
   const appliedWrites: (Write & { readonly by: number })[] = [];
   const counts = { steps: 0, undos: 0, refusals: 0 };
   let guestRecords: readonly GuestRecord[] = [];
@@ -118,7 +119,7 @@ export function createEditingHarness([hostTransport, ...guestTransports]: readon
   for (const [at, session] of sessions.entries()) {
     session.onChange((change, source, isUndo) => {
       if (source === "user") counts[isUndo ? "undos" : "steps"] += 1;
-      if (source === "user" && !isUndo) localWrites[at]?.push(...writesOf(change));
+      if (source === "user") (isUndo ? localUndos : localWrites)[at]?.push(...writesOf(change));
       if (at === 0)
         appliedWrites.push(...writesOf(change).map((write) => ({ ...write, by: source === "user" ? 0 : proposer })));
     });
@@ -165,13 +166,16 @@ export function createEditingHarness([hostTransport, ...guestTransports]: readon
     const arrived = new Set<Write>();
     return appliedWrites.filter((write) => {
       const own = localWrites[write.by]?.filter((one) => isSameField(one, write)) ?? [];
-      const fresh = own.find((one) => !arrived.has(one) && sameJson(one.after, write.after));
-      if (fresh !== undefined) return !arrived.add(fresh);
       const directions = [
         [write.before, write.after],
         [write.after, write.before],
       ];
-      return !own.some(({ before, after }) => directions.some((direction) => sameJson([before, after], direction)));
+      const isExact = own.some(({ before, after }) => directions.some((each) => sameJson([before, after], each)));
+      // An undone addition looks like a removal, and must not count as the delivery of a later one.
+      const undo = isExact ? localUndos[write.by]?.find((one) => !arrived.has(one) && sameJson(one, write)) : undefined;
+      const fresh = undo ?? own.find((one) => !arrived.has(one) && sameJson(one.after, write.after));
+      if (fresh !== undefined) arrived.add(fresh);
+      return fresh === undefined && !isExact;
     });
   }
 
