@@ -109,7 +109,7 @@ function renderBlock(block: Block, draw: Draw): string {
       // Allow page breaks in cells only if a cell might be taller than a page.
       const isBreakable = block.rows.some((row) => row.some((cell) => richCell(cell).text.length > 900));
       const rows = block.rows.map((row) => row.map((cell) => `${renderCell(cell)},`).join(""));
-      const isShort = rows.length <= 6 && rows.join("").length < 1500 && !isBreakable;
+      const isShort = rows.length <= 4 && rows.join("").length < 600;
       return `#rows((${widths}), (${alignments}), ${isBreakable}, ${isShort}, (${toStringLiterals(block.columns.map(({ title }) => title))}),\n${rows.join("\n")})`;
     }
     case "appendix":
