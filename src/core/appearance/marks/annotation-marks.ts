@@ -50,7 +50,6 @@ export function annotationTextMarks(annotation: Annotation, box: Box, palette: D
     align: annotation.align,
     ink: textInkOf(annotation, palette),
     tint: swatchFor(annotation, palette).fill,
-    hasSteps: annotation.shows === "steps",
   };
   return layoutMarks(fitAnnotationText(annotation, box, scale), area, options, palette);
 }

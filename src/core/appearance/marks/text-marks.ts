@@ -22,8 +22,6 @@ interface TextOptions {
   readonly tint?: string | undefined;
   /** Centers the text vertically. */
   readonly isCentered?: boolean;
-  /** Draws list numbers like the step numbers on connections. */
-  readonly hasSteps?: boolean;
 }
 
 /** Draws Markdown text, wrapped to the width of a box. */
@@ -87,11 +85,16 @@ function lineMarks(line: TextLine, area: Box, options: TextOptions, palette: Dia
   }
   return marks;
 
-  function markerMarks({ marker }: TextLine, edge: number): Mark[] {
+  function markerMarks({ marker, stepScale }: TextLine, edge: number): Mark[] {
     if (marker === undefined) return [];
     const outward = isRightToLeft ? 1 : -1;
-    if (options.hasSteps)
-      return [...stepMarks({ x: edge + outward * (indent - 11), y: middle }, marker.slice(0, -1), palette)];
+    if (stepScale)
+      return stepMarks(
+        { x: edge + outward * (indent - 11 * stepScale), y: middle },
+        marker.slice(0, -1),
+        palette,
+        stepScale,
+      );
     const direction = isRightToLeft ? "rtl" : undefined;
     return [mark("text", { ...text, x: edge + outward * 0.55 * size, textAnchor: "end", direction }, marker)];
   }

@@ -27,7 +27,7 @@ export const defaultAnnotationSize = {
 export const maxTextEms = 36;
 
 export function annotationFontOf({ textSize = "small", shows }: Annotation): TextFont {
-  return { ...textFonts[textSize], hasSteps: shows === "steps" };
+  return { ...textFonts[textSize], stepScale: shows === "steps" ? 1 : undefined };
 }
 
 /** Returns true for text that the user hasn't resized. Text without a size style wraps at the default width. */
@@ -99,7 +99,13 @@ export function fitAnnotationText(
   if (fontSize <= annotationFontOf(annotation).size || fitsContent(annotation) || layout.panels.length > 0)
     return box.width === size.width ? layout : layOutAt(annotation, box.width);
   const lineHeight = Math.max(textFonts.small.lineHeight, 1.15 * fontSize);
-  const enlarged = layOutAt(annotation, box.width, { ...annotationFontOf(annotation), size: fontSize, lineHeight });
+  const font = annotationFontOf(annotation);
+  const enlarged = layOutAt(annotation, box.width, {
+    ...font,
+    size: fontSize,
+    lineHeight,
+    stepScale: font.stepScale && scale,
+  });
   const { top } = annotationPadding[annotation.type];
   const shown = enlarged.lines.filter(({ y }, index) => index === 0 || top + y + lineHeight / 2 <= box.height);
   const isTruncated = shown.length < enlarged.lines.length;

@@ -13,8 +13,8 @@ export interface TextFont {
   readonly size: number;
   readonly lineHeight: number;
   readonly isBold?: boolean;
-  /** Leaves space in lists for the discs of a step legend. */
-  readonly hasSteps?: boolean;
+  /** Draws list numbers like the step numbers on connections, at this scale. */
+  readonly stepScale?: number | undefined;
 }
 
 export const textFonts: Readonly<Record<StyleValue<"textSize">, TextFont>> = {
@@ -31,6 +31,7 @@ export interface TextLine extends WrappedLine {
   readonly size: number;
   /** The bullet or number before the first line of a list item. */
   marker?: string;
+  stepScale?: number | undefined;
   /** A line in a table or a code block ignores the text's alignment and color. */
   readonly cell?:
     | { readonly width: number; readonly align?: StyleValue<"align"> | null | undefined; readonly isMuted?: boolean }
@@ -117,17 +118,17 @@ function addLines(
 }
 
 function addList(layout: TextLayout, items: readonly ListItem[], column: Column): void {
-  const { size, hasSteps } = column.font;
-  const inset = hasSteps ? 32 : maxOf(items, ({ marker }) => textWidth(marker, size)) + 0.8 * size;
+  const { size, stepScale } = column.font;
+  const inset = stepScale ? 10 + 22 * stepScale : maxOf(items, ({ marker }) => textWidth(marker, size)) + 0.8 * size;
   const inner = { ...column, indent: column.indent + inset, width: column.width - inset };
   for (const { marker, blocks } of items) {
-    if (hasSteps) layout.height += 8;
+    if (stepScale) layout.height += 8 * stepScale;
     const start = layout.lines.length;
     // The marker needs a line of its own unless the item starts with text.
     if (blocks[0]?.type !== "paragraph") addLines(layout, [], inner);
     addBlocks(layout, blocks, inner);
     const first = layout.lines[start];
-    if (first !== undefined) first.marker = marker.replace(/[-*]/, "•");
+    if (first !== undefined) Object.assign(first, { marker: marker.replace(/[-*]/, "•"), stepScale });
   }
 }
 
