@@ -31,7 +31,7 @@ export function restateNodes(comparison: Comparison, hasGuessedTypes = false): r
     const typed = sliceOf(text, own.span);
     const { bare, listed } = writeNodeFacts(wanted, id, pathsOf(mismatches));
     const isRepeated = [...bare, ...listed].some((item) => text.slice(own.at.to, own.span.to).includes(item));
-    // A second rate would override a schedule, but leave its words in the text.
+    // A second rate would override a schedule, but leave the schedule in the text.
     const isBlocked = (each: Mismatch): boolean =>
       each.path === "kind"
         ? mentions.some(({ typeText }) => typeText)

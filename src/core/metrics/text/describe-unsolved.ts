@@ -16,8 +16,7 @@ export function describeUnsolved(
   report: HeadlineReport,
 ): { readonly summary: string; readonly cause: string } | null {
   if (report.isUnsolved !== true) return null;
-  if (hasOnlyLoads(report))
-    return { summary: "Only loads were computed", cause: "The design is too complex to solve" };
+  if (hasOnlyLoads(report)) return { summary: "Only loads were computed", cause: "The design is too complex to solve" };
   const busiest = report.nodes.reduce<NodeHeadline | null>(
     (busiestSoFar, node) => (node.demandUtilization > (busiestSoFar?.demandUtilization ?? 1) ? node : busiestSoFar),
     null,
