@@ -44,6 +44,7 @@ const nonMetrics = {
   "nodes[].unitsNeeded": "follows from the component type and its units",
   "nodes[].partitions": "follows from the component's settings",
   "nodes[].readsPerSecond": "included in the arrivals of a replica set",
+  "nodes[].readDemandPerSecond": "included in the demand of a replica set",
   "data.sharding[].perShard[].index": "identifies the shard",
   "data.sharding[].perShard[].count": "identifies the shards",
   "data.sharding[].perShard[].replicas": "set in the design",
