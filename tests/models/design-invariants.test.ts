@@ -91,3 +91,30 @@ it("a join that one branch dominates gives the same result in every time unit", 
     [],
   );
 });
+
+it("a variability of 2 up to rounding uses the same formula in every time unit", () => {
+  const gateway = { capacityPerSecond: 50, latencyMs: 20, instances: 3, concurrency: 1, queueLimit: 0 };
+  const store = { capacityPerSecond: 2000, latencyMs: 1, concurrency: 2, variability: 2 };
+  const nodes = [
+    { id: "client", kind: "client" },
+    { id: "gateway", kind: "api-gateway", settings: gateway },
+    { id: "store", kind: "time-series-database", settings: store },
+  ];
+  const edges = [
+    { id: "entry", source: "client", target: "gateway" },
+    ...[{}, {}, {}, { calls: { read: 1 } }, {}, { weight: 0 }].map((settings, index) => ({
+      id: `e${index}`,
+      source: "gateway",
+      target: "store",
+      settings,
+    })),
+  ];
+  const journeys = [
+    { id: "read", source: "client", ratePerSecond: 1 },
+    { id: "write", source: "client", operation: "write", ratePerSecond: 0 },
+    { id: "other", source: "client", ratePerSecond: 5 },
+  ];
+  expect(findInvariantViolations(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual(
+    [],
+  );
+});

@@ -41,6 +41,9 @@ export interface QueueSolution extends FiniteQueue {
   readonly serviceStretch?: number;
 }
 
+/** Above this, Whitt's formula applies. The margin absorbs rounding errors in a variability of 2. */
+const KIMURA_MAX_SCV = 4 + 1e-9;
+
 /** Solves a queue's steady state with the best available model. Returns null for an unbounded queue with ρ ≥ 1. */
 export function solveQueue(spec: QueueSpec): QueueSolution | null {
   const { patience = null, scalability = null, servers, instances = 1 } = spec;
@@ -70,7 +73,7 @@ function waitRatio(spec: QueueSpec): number {
     return (erlang.waitProbability * erlang.conditionalMeanWait) / meanWaitMMc(servers, offeredLoad);
   }
   if (servers === 1) return waitRatioGG1(utilization, arrivalScv, serviceScv);
-  if (arrivalScv === 1 && serviceScv <= 4) return waitRatioMGc(servers, utilization, serviceScv);
+  if (arrivalScv === 1 && serviceScv <= KIMURA_MAX_SCV) return waitRatioMGc(servers, utilization, serviceScv);
   const ratio = waitRatioGGc(servers, utilization, arrivalScv, serviceScv);
   if (arrivalScv >= 1) return ratio;
   // Evenly spaced arrivals help multiple servers at least as much as one, which Whitt's formula misses. Cap the ratio
@@ -199,7 +202,7 @@ function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Ac
   if (servers === 1) return exact("M/G/1", "Pollaczek 1930, Khinchine 1932; Takács 1962");
   // The errors cover the percentiles, which are fitted to the mean and variance of the delay.
   const scv = variability * variability;
-  if (scv > 4) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9);
+  if (scv > KIMURA_MAX_SCV) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9);
   if (scv === 0) return approximation("M/D/c", "Cosmetatos 1975", 2);
   return approximation("M/G/c", "Kimura 1986", scv > 2 ? 5 : 2);
 }
