@@ -7,6 +7,7 @@ import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src
 import { formatCostChange, formatTotalCost, overBudget } from "#src/core/metrics/cost-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { describeConsequence, likelyOutages, outageLevelOf } from "#src/core/what-if/format-what-if.ts";
@@ -95,6 +96,7 @@ it("names the overloaded journey that fails the most requests", () => {
     solveText(`journey Scan: writes 101/s 99.9% availability { cameras -> scanner (service) x1 100 rps each }
     journey Ping: writes 200/s { sensors -> ingest (service) x1 100 rps each }`);
   expect(headlineTiles(design, report, null).availability).toMatchObject({ subject: "Ping", detail: ", 50% fail" });
+  expect(selectedOrWorstJourney(report, null, "availability")?.id, "in Risks and the report").toMatch(/ping/);
 });
 
 it("bounds an unknown saturation point by the current load", () => {

@@ -4,11 +4,9 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatMultiple, formatNumber, formatPercent, UNIT_SPACE } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { formatTotal } from "#src/core/util/format-total.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
@@ -40,7 +38,7 @@ import {
   passingStatus,
   sortWorstFirst,
 } from "./text/format-verdict.ts";
-import { headlineJourneys, selectedOrWorstJourney } from "./worst-journey.ts";
+import { selectedOrWorstJourney } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -193,11 +191,8 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
-  const least = selectedOrWorstJourney(report, null, "availability");
-  if (least === null || !isFailing(report.verdict, least)) return null;
-  // All overloaded journeys are equally unavailable, even one that fails no requests.
-  const failing = headlineJourneys(report, "availability").filter((journey) => isFailing(report.verdict, journey));
-  const worst = maxBy([least, ...failing], (journey) => roundToDigits(failedFractionOf([journey]), 2)) ?? least;
+  const worst = selectedOrWorstJourney(report, null, "availability");
+  if (worst === null || !isFailing(report.verdict, worst)) return null;
   const value = formatPercent(failedFractionOf(report.journeys), { digits: 2 });
   const ofWorst = formatPercent(failedFractionOf([worst]), { digits: 2 });
   const queueing = worst.saturated ? " Requests that wait in a growing queue also count against availability." : "";

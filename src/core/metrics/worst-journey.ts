@@ -1,6 +1,8 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { failedFractionOf, isFailing } from "./failed-requests.ts";
 import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
@@ -42,6 +44,17 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   const selected = findById(report.journeys, selectedId);
   if (selected !== undefined) return selected;
   const [{ verdict }, journeys] = [report, headlineJourneys(report, metric)];
+  const worst = worstJourney({ verdict, journeys }, metric);
+  if (metric === "latency" || worst === null || !isFailing(verdict, worst)) return worst;
+  // All overloaded journeys are equally unavailable, even one that fails no requests.
+  const failing = journeys.filter((journey) => isFailing(verdict, journey));
+  return maxBy([worst, ...failing], (journey) => roundToDigits(failedFractionOf([journey]), 2)) ?? worst;
+}
+
+function worstJourney<Journey extends JourneyHeadline>(
+  { verdict, journeys }: JourneyResults<Journey>,
+  metric: Metric,
+): Journey | null {
   const hasSlo = (id: string): number => Number(verdict.slos.some((slo) => slo.type === metric && slo.journey === id));
   const [failing] = journeys
     .filter((journey) => isStalled(journey) || (metric === "availability" && journey.id === verdict.failing?.journey))
