@@ -1,5 +1,5 @@
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 
 export const slowRecoveryRuleId = "structure.late-return";
 
@@ -22,9 +22,10 @@ export function withRisks(given: AnalysisReport, risks: readonly Risk[]): Analys
   const stalls = risks.flatMap(({ at, singlePointOfFailure }) =>
     singlePointOfFailure?.journeys.length === 0 ? at : [],
   );
+  const inDesignOrder = ascending((stall: string) => given.nodes.findIndex(({ id }) => id === stall));
   const outages = () => ({
     ...given.outages,
-    singlePoints: unique([...given.outages.singlePoints, ...stalls.toSorted()]),
+    singlePoints: unique([...given.outages.singlePoints, ...stalls.toSorted(inDesignOrder)]),
   });
   const report = stalls.length === 0 ? given : { ...given, outages: outages() };
   const slowRecoveries = findSlowRecoveries(risks);
