@@ -137,3 +137,14 @@ it.each([
   const { risks } = analyze(`users 50/s -> ${text}`).report;
   expect(risks.some(({ rule }) => rule === "structure.no-rate-limit")).toBe(isUnlimited);
 });
+
+it.each([
+  ["api -> etcd x3", true],
+  ["api -> etcd x3: lock account", false],
+  ["api -> etcd x3: writes", false],
+  ["api -> etcd x3: operation: write", false],
+])("offers cached values for %s: %s", (text, isOffered) => {
+  const { risks } = analyze(`users writes 50/s -> api x3; ${text}`).report;
+  const risk = present(risks.find(({ rule }) => rule === "structure.shared-coordinator"));
+  expect(risk.prevention.includes("last known values")).toBe(isOffered);
+});
