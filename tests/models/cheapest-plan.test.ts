@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { client, designOf, serves } from "./design-reports.ts";
 
 /** Returns the plan's changes for two services in series that differ only in CPUs per instance. */
@@ -23,4 +24,15 @@ function plannedChanges(first: number, second: number): readonly (readonly [node
 it("the instance plan scales the cheaper of two services if scaling either one meets the SLO", () => {
   expect(plannedChanges(16, 1)).toEqual([["second", 2]]);
   expect(plannedChanges(1, 16)).toEqual([["first", 2]]);
+});
+
+it("gives each added shard its replica, and leaves the count per shard unchanged", async () => {
+  const outcome = computeInstancePlan(await templateDesign("sharded-database"), catalog, { load: 10 });
+  if (!outcome.ok) throw new Error(JSON.stringify(outcome.problem));
+  const { changes, before, after } = outcome.value;
+  expect(changes.filter(({ node }) => node.endsWith("-1"))).toMatchObject([
+    { node: "shard-1", to: 9, settings: { instances: 9 } },
+    { node: "copy-1", to: 9, settings: { instances: 1 } },
+  ]);
+  expect(changes.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(after.instances - before.instances);
 });

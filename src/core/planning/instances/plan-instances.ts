@@ -18,7 +18,14 @@ import { computeLatencyContributors } from "../scaling/latency-breakdown.ts";
 import { defaultHeadroom } from "../scaling/scaling-plan.ts";
 import { sloLatencyMs } from "../scaling/slo-misses.ts";
 import type { InstancePlan, PlanMetrics, PlannedTarget, PlanOptions } from "./instance-plan.ts";
-import { createInstanceTrial, instancesOf, sizeInstances, utilizationOf } from "./size-instances.ts";
+import {
+  createInstanceTrial,
+  instanceSettingOf,
+  instancesOf,
+  limitViolation,
+  sizeInstances,
+  utilizationOf,
+} from "./size-instances.ts";
 import { sizeUnits } from "./size-units.ts";
 
 type PlanOutcome = Result<InstancePlan, readonly Problem[]>;
@@ -47,13 +54,14 @@ export function* planInstances(
 
   const changes = scalable
     .map((each) => ({ ...each, from: instancesOf(before, each.id), to: instancesOf(after, each.id) }))
+    .map((each) => ({ ...each, setting: instanceSettingOf(after, each.id) }))
     .filter(({ from, to, instances }) => to !== from || to !== instances)
-    .map(({ id, node: { node, kind }, instances, from, to }) => ({
+    .map(({ id, node: { node, kind }, instances, from, to, setting }) => ({
       node: id,
       from,
       to,
-      settings: to === instances ? null : instanceCountSettings(node, kind, to),
-      because: reasons.get(id) ?? null,
+      settings: to === instances ? null : instanceCountSettings(node, kind, setting),
+      because: setting === to ? (reasons.get(id) ?? null) : limitViolation(id, "a shard would be one replica short"),
       utilizationBefore: finiteOrNull(utilizationOf(before, id)),
       utilizationAfter: finiteOrNull(utilizationOf(after, id)),
     }));
@@ -105,7 +113,7 @@ function highestUtilizationOf(trial: Trial, id: string): number {
 }
 
 function explainStuck({ id, maxInstances, fleet }: ScalableNode, planned: Variant): string {
-  return instancesOf(planned, id) === maxInstances && maxInstances < fleet.maxUseful
+  return instanceSettingOf(planned, id) === maxInstances && maxInstances < fleet.maxUseful
     ? `The planner is limited to ${formatCount(maxInstances, { digits: 15 })} instances.`
     : "More instances don't help, because partitions, a connection, or a component limit caps its throughput.";
 }

@@ -1,5 +1,6 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { instancesPerShardOf, isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
 import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
@@ -49,7 +50,7 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
   let after = (yield* sizeWithinReach(sizer, today)).trial;
   const exceededLimit = limitCheckOf(problem, after);
   const reasons = new Map<string, PlanViolation>();
-  const countOf = ({ id }: ScalableNode): number => instancesOf(after, id);
+  const countOf = ({ id }: ScalableNode): number => instanceSettingOf(after, id);
 
   for (const node of scalable.toSorted(descending(countOf))) {
     const { id, instances, fleet } = node;
@@ -92,6 +93,12 @@ export function instancesOf({ compiled }: Variant, id: string): number {
   return compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1;
 }
 
+/** A replica's count is per shard, and the plan can shard its primary. */
+export function instanceSettingOf(variant: Variant, id: string): number {
+  const node = variant.compiled.resolved.nodeById.get(id);
+  return node !== undefined && isShardReplica(node) ? instancesPerShardOf(node) : instancesOf(variant, id);
+}
+
 /** An SLO can take several times a small count. */
 const minPlausibleCount = 25;
 
@@ -118,7 +125,8 @@ function instanceSizer({ today, catalog, scalable, maxUtilization }: InstancePro
       // Far beyond the first estimate, a serial limit or a blocked callee is the problem, not the count.
       const plausible = maxSkew * getOrCreate(firstCounts, need.node, () => Math.max(count, minPlausibleCount));
       const instances = Math.min(count, maxInstances, plausible);
-      const helps = remaining < 1 && Number.isFinite(count) && instances > Number(node.serving?.instances);
+      const current = isShardReplica(node) ? instancesPerShardOf(node) : Number(node.serving?.instances);
+      const helps = remaining < 1 && Number.isFinite(count) && instances > current;
       return helps ? [context.setting(node, { type: "instances", title: "" }, { instances })] : [];
     },
   };
@@ -192,7 +200,7 @@ function findViolation(
     : { of, journey, target: miss.target, actual: miss.actual };
 }
 
-function limitViolation(node: string, description: string | null): PlanViolation | null {
+export function limitViolation(node: string, description: string | null): PlanViolation | null {
   return description === null ? null : { of: "limit", node, description };
 }
 
