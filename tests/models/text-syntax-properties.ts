@@ -75,7 +75,11 @@ const choices = fc.record({
     { requiredKeys: [] },
   ),
   label: fc.option(words, { nil: undefined }),
-  note: fc.option(words, { nil: undefined }),
+  // An export writes a note's Unicode line separators as ordinary line breaks.
+  note: fc.option(
+    words.map((text) => text.replace(/[\u2028\u2029]/g, "\n")),
+    { nil: undefined },
+  ),
 });
 
 type Choices = typeof choices extends fc.Arbitrary<infer Value> ? Value : never;

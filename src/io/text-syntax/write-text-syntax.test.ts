@@ -230,3 +230,18 @@ test.each(["Backup every night", "Report (hourly)", "Poller every 5s"])("keeps t
     expect([[...nodes.values()].map((node) => node.name), journeys.size]).toEqual([[name, "Amazon S3"], 0]);
   }
 });
+
+test("opens an export in which a connected component and a journey have lost their guesses", () => {
+  const text = `design "Shop" {
+    Users [guess name: client]
+    API (service) [no guesses]
+    Search (service) [no guesses]
+    Worker (worker)
+    Users -> API [guess side-effect: on write]
+    Users -> Search [no guesses]
+    API -> Worker [no guesses]
+    journey Browse: from Users, reads, 900/s [no guesses]
+    journey Buy: from Users, writes, 10/s
+  }`;
+  expect([...sketchFrom(text).edges.keys()]).toHaveLength(3);
+});

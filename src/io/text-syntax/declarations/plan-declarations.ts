@@ -63,6 +63,8 @@ export function planDeclarations(parsed: ParsedText, before: Design): Declared {
   });
   const stored = { nodes: new Map(design.nodes), edges: new Map(design.edges), journeys: new Map(design.journeys) };
   for (const [table, id] of planner.uninferred) stored[table].delete(id);
+  for (const { id, source, target } of design.edges.values())
+    if (!stored.nodes.has(source) || !stored.nodes.has(target)) stored.edges.delete(id);
   const rest = { ...parsed, nodes, notes: [...declaredNotes, ...parsed.notes] };
   return { design, stored: { ...design, ...stored }, rest, error };
 }
