@@ -83,6 +83,7 @@ function edgeApplicability(source?: DesignNode, target?: DesignNode): Record<Tra
     persistentConnections: isAny(target, "server", "router"),
     guarded: true,
     failsOpen: true,
+    changesState: isAny(target, "consensus-store", "service-registry", "configuration-store", "orchestrator"),
   };
 }
 

@@ -41,6 +41,7 @@ export const traitIds = {
     "persistentConnections",
     "guarded",
     "failsOpen",
+    "changesState",
   ],
   journeys: ["staticContent", "confirmedWrites"],
 } as const;

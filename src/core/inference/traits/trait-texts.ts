@@ -22,6 +22,7 @@ export const traitTexts: Readonly<Record<TraitId, TraitText>> = {
   deduplicates: analysis("deduplication", "A request that arrives twice causes only one payment"),
   watchdog: analysis("watchdog", "An independent check notices if monitoring stops"),
   scrapes: analysis("scraping", "Monitoring checks a target without depending on it"),
+  changesState: analysis("lock or write", "A cached value can't replace the call to a coordinator"),
   servesPages: analysis("web pages", "A scaling plan can put a CDN in front"),
   confirmedWrites: analysis(
     "write confirmation",

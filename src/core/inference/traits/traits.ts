@@ -65,6 +65,7 @@ const vocabulary: { readonly [Table in TraitTable]: Readonly<Record<TraitId<Tabl
     persistentConnections: "websocket ws wss sse long-poll long-polling",
     guarded: "timeout deadline fallback breaker circuit-break circuit-breaking optional",
     failsOpen: "optional fail-open",
+    changesState: "lock lease write",
   },
   journeys: {
     staticContent: "static asset image photo thumbnail avatar video audio media tile download",

@@ -3,8 +3,7 @@ import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
-import { tokenize } from "#src/core/inference/tokens.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
 
@@ -57,10 +56,8 @@ function isHardDependency(call: CallFacts): boolean {
 /** Whether the call changes the coordinator's state, so that no cached value can stand in for it. */
 function isWrite({ id, from, definition, followsRoutes }: CallFacts): boolean {
   const routed = from.visits.flatMap(({ journey }) => from.calleesFor(journey.id)).filter((call) => call.id === id);
-  const label = tokenize(definition.name ?? "");
   return (
-    label.has("lock") ||
-    labeledOperation({ label, record: definition }) === "write" ||
+    hasTrait(definition, "changesState") ||
     (followsRoutes ? routed : [userSettings(definition)]).some(
       ({ condition, operation }) => condition === "write" || operation === "write",
     )
