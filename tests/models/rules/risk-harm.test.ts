@@ -148,3 +148,9 @@ it.each([
   const risk = present(risks.find(({ rule }) => rule === "structure.shared-coordinator"));
   expect(risk.prevention.includes("last known values")).toBe(isOffered);
 });
+
+it("names the overload if an outage leaves exactly enough capacity", () => {
+  const { risks } = analyze("scanners writes 4000/s -> ingest (service) x3 2000 rps each ~> kafka").report;
+  const outage = present(risks.find(({ at, outageUnderLoad }) => at[0] === "ingest" && outageUnderLoad));
+  expect(outage.outageUnderLoad?.summary).toMatch(/^At 100% of capacity/);
+});

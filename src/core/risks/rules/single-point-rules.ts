@@ -285,8 +285,8 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     scope === "instance" && mtbfHours !== null
       ? failureMinutesPerYear(mtbfHours / (component?.metrics.instances ?? 1), (repairMs ?? 0) / 60_000)
       : downtimeMinutes(itemById(report.nodes, target)?.availability ?? 1);
-  // A managed service rejects the excess instead of saturating.
-  const throttled = moreLoaded.find(({ utilizationAfter }) => utilizationAfter > 1);
+  // A managed service rejects the excess instead of saturating, and a queue is unbounded at exactly 100%.
+  const throttled = moreLoaded.find(({ utilizationAfter }) => utilizationAfter >= 1);
   if (overloaded.length === 0 && throttled !== undefined)
     overloaded.push({
       id: throttled.node,
