@@ -89,12 +89,12 @@ export function utilizationOf(trial: Trial, id: string): number {
   return trial.usages().get(resourceKey("capacity", id))?.utilization ?? 0;
 }
 
-export function instancesOf({ compiled }: Variant, id: string): number {
+export function instancesOf({ compiled }: Pick<Variant, "compiled">, id: string): number {
   return compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1;
 }
 
 /** A replica's count is per shard, and the plan can shard its primary. */
-export function instanceSettingOf(variant: Variant, id: string): number {
+export function instanceSettingOf(variant: Pick<Variant, "compiled">, id: string): number {
   const node = variant.compiled.resolved.nodeById.get(id);
   return node !== undefined && isShardReplica(node) ? instancesPerShardOf(node) : instancesOf(variant, id);
 }
@@ -125,8 +125,7 @@ function instanceSizer({ today, catalog, scalable, maxUtilization }: InstancePro
       // Far beyond the first estimate, a serial limit or a blocked callee is the problem, not the count.
       const plausible = maxSkew * getOrCreate(firstCounts, need.node, () => Math.max(count, minPlausibleCount));
       const instances = Math.min(count, maxInstances, plausible);
-      const current = isShardReplica(node) ? instancesPerShardOf(node) : Number(node.serving?.instances);
-      const helps = remaining < 1 && Number.isFinite(count) && instances > current;
+      const helps = remaining < 1 && Number.isFinite(count) && instances > instanceSettingOf(context, need.node);
       return helps ? [context.setting(node, { type: "instances", title: "" }, { instances })] : [];
     },
   };
