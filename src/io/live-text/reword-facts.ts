@@ -1,4 +1,5 @@
 import type { JsonValue } from "#src/core/design/document.ts";
+import { digits, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -72,8 +73,8 @@ function* candidatesFor(typed: string, wrong: readonly Mismatch[]): Generator<Pa
     const from = typed.lastIndexOf(String(written));
     if (from >= 0 && wanted !== undefined) yield { from, to: from + String(written).length, text: String(wanted) };
     // Scaling a number keeps its unit.
-    for (const number of find(/\d+(?:\.\d+)?/g)) {
-      const scaled = roundToDigits((Number(number.text) * Number(wanted)) / Number(written), 12);
+    for (const number of find(new RegExp(digits, "g"))) {
+      const scaled = roundToDigits((toDecimal(number.text) * Number(wanted)) / Number(written), 12);
       if (scaled >= 1 && String(scaled).length <= maxDigits) yield { ...number, text: String(scaled) };
     }
   }

@@ -11,10 +11,10 @@ import { forwardsRequests, routableEdges } from "#src/core/editing/journeys/pass
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
+import { decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { toRatio } from "./facts/value-patterns.ts";
 import { otherMeasure } from "./read-label.ts";
 
 export type CallFields = Omit<RouteCall, "edge">;
@@ -47,10 +47,11 @@ export function labelFields(
   const role = roleOf(design.nodes.get(link.target)?.kind ?? "");
   const hasOwnOperation =
     role === "store" || (link.source !== journey.source && (role === "cache" || role === "server"));
-  const percentage = otherMeasure.test(label) ? undefined : /([\d.]{1,9})\s?%/.exec(label)?.[1];
+  const percentage = otherMeasure.test(label) ? null : findPercentage(label);
+  const factor = new RegExp(String.raw`\bx(${decimal}) per\b`).exec(label)?.[1];
   return toCallFields({
     operation: hasOwnOperation ? leadingOperation(label) : null,
-    calls: percentage === undefined ? Number(/\bx(\d{1,4}) per\b/.exec(label)?.[1]) : toRatio(percentage),
+    calls: percentage?.ratio ?? toDecimal(factor),
     condition: /\bon (?:cache )?miss\b/i.test(label) ? "miss" : null,
   });
 }

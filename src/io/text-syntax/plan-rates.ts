@@ -75,7 +75,7 @@ export function planRates(
   const [first] = rates;
   if (first === undefined) return;
   if (kindDirectory.isContainer(node.kind)) {
-    warn({ at, text: `Journeys can't start at ${node.name || "a group"}, so the rate is ignored.` });
+    warn({ at, text: `Journeys can't start at ${node.name || "a group"}, so the rate is ignored.`, losesRate: true });
     return;
   }
   if (node.unconfirmed) draft.nodes.set(node.id, omit(node, "unconfirmed"));

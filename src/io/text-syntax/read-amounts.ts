@@ -1,9 +1,8 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { factSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";
 import {
-  amountOf,
   count,
-  decimal,
   duration,
   isCountAfter,
   msPerUnit,
@@ -13,7 +12,6 @@ import {
   timeUnit,
   toCount,
   toMs,
-  toRatio,
 } from "./facts/value-patterns.ts";
 import type { Amounts, Fact, ParsedJourney } from "./parsed-text.ts";
 import { maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
@@ -56,7 +54,7 @@ const otherMeasure =
   /(?:(?:^|\s)(?:ttl|expiry|expires|retention|after|per|lag|every|delay|window|interval|backoff|timeout|capacity|limit|quota|max|handles|under|up to|p\d+)|[<>=≤≥])$/i;
 
 /** Matches numbers such as "10 000", "10,000", and "1.5k". */
-const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:\.\d+)?|\d[\d.,]*)\s?([kKmMbB]|bn|million|billion)?`;
+const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:[.,]\d+)?|${digits})\s?([kKmMbB]|bn|million|billion)?`;
 const requests =
   "requests?|reqs?|queries|calls?|ops|txn?s?|transactions?|views?|clicks?|hits?|searches|invocations?|pageviews?|downloads?|logins?";
 /** A rate of these is a rate of writes. */
@@ -83,6 +81,10 @@ function readRate(groups: readonly (string | undefined)[], verb: string | undefi
   };
 }
 
+function complementOf(percentage: string | undefined): number {
+  return Number((1 - toRatio(percentage)).toFixed(14));
+}
+
 /** The first matching pattern wins, so patterns for labeled numbers come before those for bare numbers. */
 const suffixes: readonly Suffix<Amounts>[] = [
   ...callSuffixes,
@@ -90,7 +92,7 @@ const suffixes: readonly Suffix<Amounts>[] = [
     String.raw`(?:slo\s)?p(${decimal})(?:\slatency)?(?:\s?(?:[<≤]=?|[=:])\s?|\s(?:under|below|within|of)\s|\s)${duration}`,
     ([number = "", digits, unit]) => {
       // "p999" is the 99.9th percentile.
-      const percentile = Number(number.replace(/^99(?=\d+$)/, "99."));
+      const percentile = toDecimal(number.replace(/^99(?=\d+$)/, "99."));
       const ms = toMs(digits, unit);
       return ms !== null && ms > 0 && percentile > 0 && percentile < 100
         ? { latencyTargets: [{ percentile, ms }] }
@@ -101,7 +103,7 @@ const suffixes: readonly Suffix<Amounts>[] = [
     hitRatio: toRatio(number),
   })),
   ...labeledSuffixes(String.raw`(?:cache\s)?miss(?:es|[\s-]rat(?:e|io))?`, percent, ([number]) => ({
-    hitRatio: toRatio(String(100 - Number(number))),
+    hitRatio: complementOf(number),
   })),
   ...labeledSuffixes("availability|available|uptime|slo", percent, ([number]) => ({ availability: toRatio(number) })),
   ...labeledSuffixes("sla", percent, ([number]) => ({ sla: toRatio(number) })),
@@ -123,10 +125,10 @@ const suffixes: readonly Suffix<Amounts>[] = [
     String.raw`(?:instance|(?:data\s)?node|server|pod|machine|host|vm|container|broker|task|dyno)s?`,
     (instances) => ({ instances }),
   ),
-  suffix(String.raw`x\s?(\d{1,7})|(\d{1,7})[x×]`, ([after, before]) => ({ instances: Number(after ?? before) })),
-  { pattern: /[*×]\s?(\d{1,7})$/, read: ([number]) => ({ instances: Number(number) }) },
+  suffix(String.raw`x\s?(${integer})|(${integer})[x×]`, ([after, before]) => ({ instances: toCount(after ?? before) })),
+  { pattern: new RegExp(String.raw`[*×]\s?(${integer})$`), read: ([number]) => ({ instances: toCount(number) }) },
   suffix(
-    String.raw`((?:latency|takes|duration|avg|average)\s)?~?(\.?\d[\d.,]*)\s?(${timeUnit})(\s(?:latency|(?:avg\s|average\s)?duration|avg|average|each|per\s(?:request|call|job|invocation)))?`,
+    String.raw`((?:latency|takes|duration|avg|average)\s)?~?(${digits})\s?(${timeUnit})(\s(?:latency|(?:avg\s|average\s)?duration|avg|average|each|per\s(?:request|call|job|invocation)))?`,
     ([prefix, digits, unit, label], before) => {
       const latencyMs = otherMeasure.test(before) ? null : toMs(digits, unit?.toLowerCase());
       const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
@@ -142,7 +144,7 @@ const suffixes: readonly Suffix<Amounts>[] = [
 ];
 
 const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, ([number, reads]) =>
-  Number(number) > 100 ? null : { readFraction: toRatio(reads ? number : String(100 - Number(number))) },
+  toRatio(number) > 1 ? null : { readFraction: reads ? toRatio(number) : complementOf(number) },
 );
 
 /**
@@ -150,7 +152,7 @@ const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, 
  * a schedule.
  */
 const scheduleSuffix = suffix<Amounts>(
-  String.raw`(?:(?<=\S\s)(\d[\d.,]*[km]?)\s(?!(?:${timeUnit})\s)[a-z]+s\s)?every\s(?:${duration}|(${period}|night))|(?<!\S\s)(hour|dai|night|week)ly`,
+  String.raw`(?:(?<=\S\s)(${digits}[km]?)\s(?!(?:${timeUnit})\s)[a-z]+s\s)?every\s(?:${duration}|(${period}|night))|(?<!\S\s)(hour|dai|night|week)ly`,
   ([count = "1", digits = "1", unit, word = unit, stem = word]) => {
     const [periodMs, requests] = [toMs(digits, stem?.replace(/night|dai/i, "d")), amountOf(count, "")];
     return periodMs && requests ? { scheduledPerSecond: (1000 * requests) / periodMs } : null;
@@ -240,8 +242,9 @@ export function mergeAmounts(earlier: Amounts, later: Amounts): Amounts {
   };
 }
 
-const multiplier = /^(\d{1,7})\s?(?:[x×]\s+|[*×]\s*(?=\S))/i;
-const leadingCount = new RegExp(String.raw`^([1-9]\d{0,6}|${numberNames.slice(2).join("|")})\s+(?=\p{L})`, "iu");
+const multiplier = new RegExp(String.raw`^(${integer})\s?(?:[x×]\s+|[*×]\s*(?=\S))`, "i");
+const senderCount = new RegExp(String.raw`^${digits}[km]?\s(?=\p{L}.*s$)`, "iu");
+const leadingCount = new RegExp(String.raw`^((?!0)${integer}|${numberNames.slice(2).join("|")})\s+(?=\p{L})`, "iu");
 
 /** Parses the leading count in "3 x api" or "3 app servers", and returns it with its length in characters. */
 export function readCountBefore(
@@ -249,7 +252,7 @@ export function readCountBefore(
   isScheduled = false,
 ): { readonly instances: number; readonly length: number } | null {
   const start = text.slice(0, maxPhraseLength);
-  const [senders] = (isScheduled && /^\d[\d.,]*[km]?\s(?=\p{L}.*s$)/iu.exec(start)) || [];
+  const [senders] = (isScheduled && senderCount.exec(start)) || [];
   if (senders) return { instances: amountOf(senders.trim(), "") ?? 1, length: senders.length };
   const explicit = multiplier.exec(start);
   const found = explicit ?? leadingCount.exec(start);

@@ -1,11 +1,12 @@
 import type { Settings } from "#src/core/design/document.ts";
+import { amountOf, decimal, digits, findPercentage, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { hasKeys, joinNonEmpty } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
 import { sizeSuffixes } from "./facts/fact-phrases.ts";
 import { readCallPair } from "./facts/setting-pairs.ts";
-import { decimal, percent, toRatio } from "./facts/value-patterns.ts";
+import { percent } from "./facts/value-patterns.ts";
 import type { Amounts, CallOptions, ParsedEndpoint, TextRange } from "./parsed-text.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { callSuffixes, readAmounts } from "./read-amounts.ts";
@@ -45,15 +46,15 @@ const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
   suffix("optional", () => ({ optional: true })),
   suffix(String.raw`ends\sloop`, () => ({ endsLoop: true })),
   suffix(String.raw`not\sa\sreply`, () => ({ isNoReply: true })),
-  suffix(
-    String.raw`batch(?:\ssize|(?:es)?\sof)?\s(\d{1,3}(?:,\d{3}){1,3}|\d{1,10})(k?)`,
-    ([digits = "", thousands]) => ({
-      batch: Number(digits.replaceAll(",", "")) * (thousands === "" ? 1 : 1000),
-    }),
-  ),
-  suffix(String.raw`weight\s(${decimal})`, ([weight]) => ({ weight: Number(weight) })),
+  suffix(String.raw`batch(?:\ssize|(?:es)?\sof)?\s(${digits}k?)`, ([size = ""]) => {
+    const batch = amountOf(size);
+    return batch === null ? null : { batch };
+  }),
+  suffix(String.raw`weight\s(${decimal})`, ([weight]) => ({ weight: toDecimal(weight) })),
   suffix(percent, ([number]) => ({ fraction: toRatio(number) })),
-  suffix(String.raw`[x×*]\s?(${decimal})|(${decimal})[x×]`, ([after, before]) => ({ calls: Number(after ?? before) })),
+  suffix(String.raw`[x×*]\s?(${decimal})|(${decimal})[x×]`, ([after, before]) => ({
+    calls: toDecimal(after ?? before),
+  })),
   suffix(String.raw`routes\sonly`, () => ({ calls: {} })),
   suffix(String.raw`(?:in\s)?parallel`, () => ({ isParallel: true })),
   suffix(String.raw`via\sconnection\s([1-9]\d{0,3})`, ([number]) => ({ edgeNumber: Number(number) })),
@@ -178,13 +179,12 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
 }
 
 function findUnapplied(label: string): string | undefined {
-  const percentage = otherMeasure.test(label) ? /[\d.]{1,9}\s?%/.exec(label)?.[0] : undefined;
+  const percentage = otherMeasure.test(label) ? findPercentage(label)?.text : undefined;
   const pair = /(?<=\()[a-z][\w ]{0,40}: [^,()]{1,40}/i.exec(label)?.[0];
   const fact = readAmounts(label).amounts.facts?.[0]?.text;
   return (
-    // Inference reads a period, as in "refresh every 30s".
     pair ??
-    findQuantity(label.replace(/\bevery \d+/i, "")) ??
+    findQuantity(label) ??
     fact ??
     percentage ??
     /\b(?:time-?out \d+|retry \d+|on hit|\d+ (?:read|write)s?, ?\d+ \w+)\b/i.exec(label)?.[0]

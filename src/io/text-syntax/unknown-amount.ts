@@ -1,9 +1,9 @@
+import { digits } from "#src/core/util/amounts/read-number.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning } from "./parsed-text.ts";
 
 const unit = String.raw`(?:%|\/\s?\p{L}+|(?:[kmgtp]i?b(?:ps|it)?|bytes?|[mµn]s|s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|days?|weeks?|months?|years?|[rqte]p[sm]|iops|[dm]au|v?cpus?|cores?|gpus?|[km]|million|billion)(?![\p{L}\d]))`;
 const compound = String.raw`(?:factor|phase|tier|way|step|layer|bit|d)(?![\p{L}\d])`;
-const number = String.raw`\d[\d.,]{0,24}`;
 
 /** Nouns that take a number as an identifier. For example, "tier 2 servers" doesn't mean two servers. */
 export const numberedNoun = "(?:shard|zone|az|dc|region|cell|tier|layer|level|stage|phase|rack|site|type|gen)";
@@ -27,18 +27,20 @@ const wordStart = String.raw`(?<![^\s(,~=:])`;
 /** Matches numbers that are measurements. Identifiers such as "shard 1", "gpt-4o", and "route 53" don't match. */
 const measure = new RegExp(
   [
-    String.raw`${wordStart}(?:${number}[km]?[-–])?${number}\s?${unit}(?:\s?\/\s?\p{L}{1,12})?`,
-    String.raw`(?:[<>≤≥=$*×]\s?|${wordStart}x)${number}(?:\s?${unit})?(?![\p{L}\d])`,
+    String.raw`${wordStart}(?:${digits}[km]?[-–])?${digits}\s?${unit}(?:\s?\/\s?\p{L}{1,12})?`,
+    String.raw`(?:[<>≤≥=$*×]\s?|${wordStart}x)${digits}(?:\s?${unit})?(?![\p{L}\d])`,
     // Matches a count: "3 zones", "500 widgets/s", or any number that starts the name.
-    String.raw`(?<!${numberedNoun}\s)${wordStart}${number}\s(?:\p{L}{1,20}\s)?\p{L}{1,20}(?:(?<![siu])s(?![\p{L}\d])|\s?\/\s?\p{L}{1,12}|\sper\s\p{L}{1,12})`,
-    String.raw`(?<=^|\(|with\s)${number}(?=\s(?!${compound})\p{L})`,
+    String.raw`(?<!${numberedNoun}\s)${wordStart}${digits}\s(?:\p{L}{1,20}\s)?\p{L}{1,20}(?:(?<![siu])s(?![\p{L}\d])|\s?\/\s?\p{L}{1,12}|\sper\s\p{L}{1,12})`,
+    String.raw`(?<=^|\(|with\s)${digits}(?=\s(?!${compound})\p{L})`,
     // Matches a rate without a unit: "users 500".
     String.raw`(?<=[^s]s\s)\d{3}$|(?<=\s)(?:\d{4,9}|\d{1,3}(?:,\d{3}){1,3})$`,
   ].join("|"),
   "iu",
 );
 
-const quantity = new RegExp(String.raw`${wordStart}${number}\s?(?!%)${unit}(?:\/\p{L}{1,12})?`, "iu");
+/** Inference reads these from a label: "1 in 2k", "batches of 5k rows", and "every 1,5s". */
+const notInferred = String.raw`(?!(?<=\b(?:1 in|batch(?:es)? of) )${digits}k\b)(?<!\bevery )`;
+const quantity = new RegExp(String.raw`${wordStart}${notInferred}${digits}\s?(?!%)${unit}(?:\/\p{L}{1,12})?`, "iu");
 
 /** Returns the first duration, size, or rate in a text. */
 export function findQuantity(text: string): string | undefined {

@@ -1,4 +1,5 @@
 import { userSettings } from "#src/core/design/guesses.ts";
+import { decimal, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
@@ -37,16 +38,19 @@ export function startsJob({ source, target, label, values }: SketchEdge): boolea
 
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, n: 86_400, w: 604_800, p: 60 };
 
+const periodUnit = "s|secs?|seconds?|m|mins?|minutes?|h|hours?|days?|night|weeks?";
+const periodAdverb = "hourly|daily|nightly|weekly|periodic(?:ally)?";
+const schedule = new RegExp(
+  String.raw`\b(?:(?:every|once an?|once per) (${decimal})? ?(${periodUnit})|(${periodAdverb}))\b`,
+);
+
 /** Returns the seconds between the calls that a label describes. Assumes that an instance starts once a day. */
 export function periodOf({ record }: SketchEdge): number | null {
   const label = (record.name ?? "").toLowerCase();
   if (/\b(?:at|on|during) (?:start-?up|start$|boot|init|deploy|cold start)/.test(label)) return 86_400;
-  const [, count = "1", unit, adverb] =
-    /\b(?:(?:every|once an?|once per) (\d{1,6})? ?(s|secs?|seconds?|m|mins?|minutes?|h|hours?|days?|night|weeks?)|(hourly|daily|nightly|weekly|periodic(?:ally)?))\b/.exec(
-      label,
-    ) ?? [];
+  const [, count = "1", unit, adverb] = schedule.exec(label) ?? [];
   const seconds = unitSeconds[(unit ?? adverb ?? "").charAt(0)];
-  return seconds === undefined ? null : Number(count) * seconds;
+  return seconds === undefined ? null : toDecimal(count) * seconds;
 }
 
 /** Each instance makes a scheduled call once per period. The model has only calls per request, so convert at peak load. */

@@ -1,3 +1,4 @@
+import { amountOf, decimal, digits, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
 import { hasAny, tokenize, withoutPaths } from "../tokens.ts";
@@ -56,30 +57,45 @@ export function guessFromLabels({ edges }: Sketch): void {
   }
 }
 
+const batchSize = new RegExp(
+  String.raw`\b(?:batch(?:es|ed)?|bulk)(?: of| size)?\s*[:=x×]?\s*(${digits}k?)\b(?![.,]\d|\s*(?:[mkg]i?b|m?s|sec|min|h)\b)`,
+);
+const oneInMany = new RegExp(
+  String.raw`(?:^|sample )(?:1 (?:in|out of) |1\/)(${digits}k?)(?: \p{L}+(?<! m|sec|second|minute|min|hour|day)s)?$`,
+  "u",
+);
+const factor = new RegExp(String.raw`(?<![\p{L}\d])(?:[x×]\s?(${decimal})|(${decimal})[x×])(?![\p{L}\d]|[.,]\d)`, "u");
+/** Matches a fan-out such as "200 followers per post", but not a rate such as "200 posts per second". */
+const itemsPerRequest = new RegExp(
+  String.raw`(${decimal}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)`,
+  "u",
+);
+const callCount = new RegExp(`^(${decimal}) (?:queries|calls|lookups|reads|writes)$`);
+
+/** A larger number in a label is more likely a total or an ID. */
+const maxCalls = 9999;
+
 function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
-  const size =
-    /\b(?:batch(?:es|ed)?|bulk)(?: of| size)?\s*[:=x×]?\s*(\d{1,3}(?:,\d{3})+|\d{1,6})(k?)\b(?!\s*(?:[mkg]i?b|m?s|sec|min|h)\b)/.exec(
-      text,
-    );
-  const batch = size === null ? 0 : Number(size[1]?.replaceAll(",", "")) * (size[2] === "k" ? 1000 : 1);
+  const size = batchSize.exec(text)?.[1];
+  const batch = size === undefined ? 0 : Math.round(amountOf(size) ?? 0);
   if (batch >= 1 && batch <= 1e9) guess(edge, "batch", batch, "label");
-  if (size !== null || isOnMiss || hasAny(edge.label, otherAmounts)) return;
-  const [, oneIn = "", thousands] =
-    /(?:^|sample )(?:1 (?:in|out of) |1\/)([1-9][\d,]{0,10})(k?)(?: \p{L}+(?<! m|sec|second|minute|min|hour|day)s)?$/u.exec(
-      text,
-    ) ?? [];
-  const percent = oneIn
-    ? 100 / Number(oneIn.replaceAll(",", "")) / (thousands ? 1000 : 1)
-    : Number(/(?<![\d.])(\d{1,3}(?:\.\d{1,9})?|\.\d{1,9})\s?%/.exec(text)?.[1]);
-  const times = /(?<![\p{L}\d])(?:[x×]\s?(\d{1,4})|(\d{1,4})[x×])(?![\p{L}\d])/u.exec(text);
-  // Matches a fan-out such as "200 followers per post", but not a rate such as "200 posts per second".
-  const fanOut =
-    /(?<![\d.,])(\d{1,4}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)/u.exec(text) ??
-    /^(\d{1,4}) (?:queries|calls|lookups|reads|writes)$/.exec(text);
-  if (fanOut !== null) guess(edge, "calls", Number(fanOut[1]), "label");
-  else if (percent <= 100)
-    guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", roundToDigits(percent / 100, 12), "label");
-  else if (times !== null && times[1] !== "86") guess(edge, "calls", Number(times[1] ?? times[2]), "label");
+  if (size !== undefined || isOnMiss || hasAny(edge.label, otherAmounts)) return;
+  const fanOut = toDecimal((itemsPerRequest.exec(text) ?? callCount.exec(text))?.[1]);
+  const fraction = fractionIn(text);
+  const [, after, before] = factor.exec(text) ?? [];
+  const times = toDecimal(after ?? before);
+  if (fanOut <= maxCalls) guess(edge, "calls", fanOut, "label");
+  else if (fraction !== null && fraction <= 1)
+    guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", fraction, "label");
+  else if (times <= maxCalls && after !== "86") guess(edge, "calls", times, "label");
+}
+
+/** Reads "5%" or "1 in 20". */
+function fractionIn(label: string): number | null {
+  const many = oneInMany.exec(label)?.[1];
+  if (many === undefined) return findPercentage(label)?.ratio ?? null;
+  const total = amountOf(many);
+  return total ? roundToDigits(1 / total, 12) : null;
 }
 
 /** Returns true if a cache lookup precedes this call. Without a cache, a call on cache miss would never run. */

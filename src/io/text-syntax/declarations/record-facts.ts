@@ -6,11 +6,11 @@ import { toIdSlug } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { pricedResources } from "#src/core/design/prices.ts";
 import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
+import { findPercentage } from "#src/core/util/amounts/read-number.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { designFields } from "../facts/design-facts.ts";
 import { findField, type PairField, readValue } from "../facts/setting-pairs.ts";
-import { toRatio } from "../facts/value-patterns.ts";
 import { readAmounts } from "../read-amounts.ts";
 import { formatMs, formatPercent, formatRate, formatSize, writeSlos } from "../write-amounts.ts";
 
@@ -151,8 +151,8 @@ export function readFact(item: string, fields: readonly PairField[]): readonly [
     if (latencyTargets !== undefined) return ["latencyTargets", latencyTargets.map((target) => ({ ...target }))];
     if (/^(?:read|write)s$/.test(item)) return ["operation", item.slice(0, -1)];
   }
-  const share = /^([\d.]{1,20})% of requests$/.exec(item)?.[1];
-  if (share !== undefined) return read(named("calls"), String(toRatio(share)));
+  const share = findPercentage(item);
+  if (share && item === `${share.text} of requests`) return read(named("calls"), String(share.ratio));
   if (item === "routes only") return read(named("calls"), "{}");
   if (item.startsWith('"')) return read(named("label"), item);
   if (titled(item)?.input === "switch") return read(titled(item), "true");

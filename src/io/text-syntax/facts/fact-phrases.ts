@@ -3,26 +3,16 @@ import type { Settings } from "#src/core/design/document.ts";
 import { billingPhrase, splitBillingMode } from "#src/core/inference/names/billing-mode.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { amountOf, digits, integer, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts } from "../parsed-text.ts";
 import { connector, type Suffix, suffix } from "../read-suffixes.ts";
 import { readHosting, readMachine } from "./read-machine.ts";
-import {
-  amountOf,
-  duration,
-  isCountAfter,
-  numberNames,
-  percent,
-  period,
-  toCount,
-  toMs,
-  toRatio,
-} from "./value-patterns.ts";
+import { duration, isCountAfter, numberNames, percent, period, toCount, toMs } from "./value-patterns.ts";
 
 type Groups = readonly (string | undefined)[];
 type ValueType = readonly [pattern: string, read: (groups: Groups) => number | null];
 
-const digits = String.raw`\.?\d(?:[\d.,]*\d)?`;
 const number: ValueType = [
   String.raw`~?(${digits}(?:\s?(?:[kmb]|thousand|million|billion))?|${numberNames.slice(1).join("|")})`,
   ([text = ""]) => (/\d/.test(text) ? amountOf(text, "") : toCount(text)),
@@ -41,7 +31,7 @@ const rate: ValueType = [
   ([amount, perMinute, span = "s"]) => amountOf(`${amount}/${perMinute ? "min" : span}`, "/s"),
 ];
 const price: ValueType = [
-  String.raw`\$(${digits})(?:${per}(\d[\d,]*[km]?|[km]|thousand|million)?)`,
+  String.raw`\$(${digits})(?:${per}(${digits}[km]?|[km]|thousand|million)?)`,
   ([dollars = "", units = "1"]) =>
     roundToDigits((amountOf(dollars, "") ?? 0) / (amountOf(units.replace(/^(?=\D)/, "1"), "") ?? 1), 12),
 ];
@@ -228,7 +218,7 @@ const compoundSuffixes: readonly Suffix<Settings>[] = [
       outputTokens: number[1]([output]),
     }),
   ),
-  phrase(`(\\d[\\d,]*k?) [x×*] ${rate[0]}(?: each)?`, ([count = "", ...groups]) => ({
+  phrase(`(${digits}k?) [x×*] ${rate[0]}(?: each)?`, ([count = "", ...groups]) => ({
     instances: amountOf(count, ""),
     capacityPerSecond: rate[1](groups),
   })),
@@ -245,9 +235,9 @@ const compoundSuffixes: readonly Suffix<Settings>[] = [
     hasSetting(subject, "tokensPerMinute") || servesModel(subject) ? { tokensPerMinute: number[1](groups) } : null,
   ),
   phrase(
-    `(?:autoscal(?:e|es|ing) (?:from )?|x)?(\\d{1,6})(?: to |[-–])(\\d{1,6})(?: ${instance}s| replicas)?`,
+    `(?:autoscal(?:e|es|ing) (?:from )?|x)?(${integer})(?: to |[-–])(${integer})(?: ${instance}s| replicas)?`,
     ([min, max], _, { text }) =>
-      /^\d.*\d$/.test(text) ? null : { maxInstances: Number(max), minInstances: Number(min) },
+      /^\d.*\d$/.test(text) ? null : { maxInstances: toCount(max), minInstances: toCount(min) },
   ),
 ];
 
@@ -283,7 +273,7 @@ const machineSuffixes: readonly Suffix<Settings>[] = [
     connector.test(before) ? readMachine([count, "x", name], before, found) : null,
   ),
   // The second pattern applies if the number is a version, as in "postgres 16 db.m5.large".
-  ...[`(\\d{1,6}|${numberNames.slice(1).join("|")})( ?[x×*] ?| )`, "()()"].map((count) =>
+  ...[`(${integer}|${numberNames.slice(1).join("|")})( ?[x×*] ?| )`, "()()"].map((count) =>
     phrase(`(?:${on}|${machineLabel})?${count}${machine}(?: (?:gpu|${instance})s?)?(?: (?:${each}))?`, readMachine),
   ),
 ];

@@ -2,14 +2,16 @@ import type { JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { decimal, findPercentage, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Fact, ParseWarning, TextRange } from "../parsed-text.ts";
-import { toRatio } from "./value-patterns.ts";
 
 export type PairField = Pick<SettingField, "name" | "title" | "unit"> &
   Partial<Pick<SettingField, "input" | "choices">>;
+
+const bareNumber = new RegExp(`^${decimal}$`);
 
 const squash = (text: string): string => text.toLowerCase().replace(/\(.*\)|[^\p{L}\d]/gu, "");
 
@@ -57,6 +59,9 @@ export function readValue({ input, unit, choices }: PairField, text: string): Re
   if (/^(?:none|null|unlimited)$/i.test(text)) return succeed(null);
   // A bare number is in the design file's unit.
   if (/^\d+(?:\.\d+)?(?:e[+-]?\d+)?$/.test(text)) return succeed(Number(text));
+  if (bareNumber.test(text) && toDecimal(text) <= 1) return succeed(toDecimal(text));
+  const percentage = unit === "ratio" ? findPercentage(text) : null;
+  if (percentage?.text === text) return succeed(percentage.ratio);
   const read = parseAmount(text, { unit: unit === "ratio" ? "%" : unit === "factor" ? "×" : unit });
   if (read.kind === "problem") return fail(read.message);
   const value = read.kind === "value" ? read.value : (read.values[0] ?? 0);

@@ -1,6 +1,6 @@
 import type { Journey } from "#src/core/design/document.ts";
+import { toRatio } from "#src/core/util/amounts/read-number.ts";
 import { stemWord } from "#src/core/util/search-stems.ts";
-import { toRatio } from "#src/io/text-syntax/facts/value-patterns.ts";
 import { clearBest } from "./match-journey.ts";
 import { countSharedStems } from "./match-topics.ts";
 import { readValue } from "./read-estimates.ts";
@@ -36,7 +36,7 @@ const beforePercentile = /(?<![\d.,])(?=[\d.,]+ ?m?s (?:at )?p\d)/;
 const duration = / ?(\d[\d.,]* ?(?:m?s|(?:milli)?seconds?|secs?))\b/;
 const latencyPhrase = sequence(either(upperBound, latencyTerm, beforePercentile), duration);
 const percentilePhrase = /\bp([5-9]\d(?:\.\d)?)/i;
-const availabilityPhrase = sequence(/^(?=.*(?:availab|uptime)).*?/, /\b(9\d(?:\.\d+)?) ?%/);
+const availabilityPhrase = sequence(/^(?=.*(?:availab|uptime)).*?/, /\b(9\d(?:[.,]\d+)?) ?%/);
 
 /** The system's name isn't a feature, as in "Design a chat app that". */
 const systemName = /^(?:design|build) \D*\b(?:with|that|where|for|to) /i;
