@@ -2,7 +2,7 @@ import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
 import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
-import { bindReading } from "./bind-reading.ts";
+import { bindReading, type RemovedCandidates } from "./bind-reading.ts";
 import { factTables, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
 import { readAlone } from "./read-text.ts";
@@ -50,8 +50,8 @@ const mostLike = <Item extends Token>(items: readonly Item[], { text }: Token): 
   maxBy(items, (item) => [...`${text}\n`].findIndex((char, index) => item.text[index] !== char));
 
 /** Reads an edited text. A name that changed to a new one is a rename, and its other occurrences follow. */
-export function readEdit(before: Reading, typed: string, base: Design, renamesOthers = true): Reading {
-  const alone = readAlone(typed);
+export function readEdit(before: Reading, typed: string, base: Design, removed: RemovedCandidates, renamesOthers: boolean): Reading {
+  const alone = readAlone(typed, base);
   const namesOf = ({ design }: Reading) => new Set([...design.nodes.values()].map(nameKeyOf));
   const nameIn = ({ design }: Reading, { mention }: Token) => nameKeyOf(design.nodes.get(mention?.node ?? "") ?? {});
   const [oldNames, names] = [namesOf(before), namesOf(alone)];
@@ -76,13 +76,13 @@ export function readEdit(before: Reading, typed: string, base: Design, renamesOt
       if (isSame || !names.has(nameIn(before, token))) likelyIds.set(other.mention.node, node);
     }
   }
-  if (!renamesOthers) return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true);
+  if (!renamesOthers) return bindReading(alone, base, (id) => likelyIds.get(id) ?? "", true, removed);
   const patches = unchanged.flatMap(([node, { at }]) => {
     const edited = newNames.get(node);
     return edited === undefined ? [] : { ...at, text: sliceOf(typed, edited.at), edited };
   });
-  const renamed = readEdit(before, applyPatches(typed, patches), base, false);
-  const reading = readEdit(before, withRenamedReferences(before, renamed), base, false);
+  const renamed = readEdit(before, applyPatches(typed, patches), base, removed, false);
+  const reading = readEdit(before, withRenamedReferences(before, renamed), base, removed, false);
   const [first] = patches;
   const span = first && reading.mentions[alone.mentions.indexOf(first.edited)]?.span;
   if (span === undefined) return reading;

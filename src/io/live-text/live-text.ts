@@ -1,13 +1,13 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
-import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
-import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
-import type { View } from "#src/core/design/views/view.ts";
-import { definedFields, getOrCreate, nonEmpty } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { type ItemRef, noRemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { onlyRemoved, restoreItems } from "./restore-items.ts";
+import { definedFields, getOrCreate, idsOf, nonEmpty } from "#src/core/util/collections.ts";
+import { checkTextSize } from "../text-syntax/check-text-size.ts";
+import { formatTextError } from "../text-syntax/plan-text.ts";
 import { titleIn } from "../with-wording.ts";
 import { compareText } from "./compare-text.ts";
 import { findHints } from "./find-hints.ts";
@@ -16,7 +16,7 @@ import { mergeReading } from "./merge-reading.ts";
 import { hasOpenBrace, readText } from "./read-text.ts";
 import { mergeViews, viewPatches } from "./sync-views.ts";
 import { applyPatches, lineAt, type Patch } from "./text-patches.ts";
-import type { Reading, TextEdit, TextView } from "./text-view.ts";
+import type { Reading, TextEdit, TextEditOptions, TextView } from "./text-view.ts";
 import { updateText } from "./update-text.ts";
 
 const readings = new WeakMap<Design, Reading>();
@@ -27,48 +27,38 @@ export function showText(design: Design): TextView {
   return toView(readingOf(design), design);
 }
 
-/**
- * Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems.
- * @param isLiteral for a file: a changed name doesn't rename its other occurrences
- * @param open the view that new components join
- */
-export function editText(
-  base: Design,
-  typed: string,
-  area: PlacementArea = {},
-  isLiteral = false,
-  open?: View,
-): TextEdit {
-  const refuse = (text: string): TextEdit => ({
+/** Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems. */
+export function editText(base: Design, typed: string, options: TextEditOptions = {}): TextEdit {
+  const { area = {}, isLiteral = false, openView, removed = noRemovedItems } = options;
+  const refuse = (text: string, offset = 0): TextEdit => ({
     design: base,
-    view: { text: typed, items: [], hints: [], problems: [{ at: lineAt(typed, 0), text }] },
+    view: { text: typed, items: [], hints: [], problems: [{ at: lineAt(typed, offset), text }] },
   });
+  const tooLarge = checkTextSize(typed, true);
+  if (tooLarge !== null) return refuse(formatTextError(tooLarge), tooLarge.at.from);
   const lines = typed.split("\n");
-  const { textLines, textFieldLength, textLength } = limits;
-  if (
-    typed.length > textLength / 10 ||
-    lines.length > textLines ||
-    lines.some(({ length }) => length > textFieldLength)
-  )
-    return refuse(
-      `The text is too long. Shorten it, with at most ${formatCount(textFieldLength)} characters per line.`,
-    );
   const before = readingOf(base);
   const unchanged = (): TextEdit => ({ design: base, view: toView(readText(typed, base), base) });
-  const whole = readEdit(before, typed, base, !isLiteral);
+  const candidates = { design: onlyRemoved(base, removed), prefersRename: !isLiteral };
+  const read = (text: string, renamesOthers = !isLiteral): Reading =>
+    readEdit(before, text, base, candidates, renamesOthers);
+  const whole = read(typed);
   if (!whole.isReadable || hasOpenBrace(whole)) return unchanged();
-  const held = findHeldLines(before, whole.text === typed ? whole : readEdit(before, typed, base, false));
+  const held = findHeldLines(before, whole.text === typed ? whole : read(typed, false));
   const after =
     held.size === 0
       ? whole
-      : readEdit(before, lines.map((line, index) => held.get(index) ?? line).join("\n"), base, !isLiteral);
+      : read(lines.map((line, index) => held.get(index) ?? line).join("\n"));
   if (after.text === before.text) return unchanged();
-  const merged = mergeReading(base, { before: before.design, after: after.design, area, isLiteral });
+  const restored = restoreItems(base, removed, after.design);
+  const returned = removed.items.filter(({ table, id }) => restored[table].has(id) && !base[table].has(id));
+  const texts = { before: before.design, after: after.design };
+  const merged = mergeReading(base, { ...texts, restored, returned, area, isLiteral });
   if (!merged.ok) return refuse(merged.problem.message);
   const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
 
-  const edited = pruneViews({ ...merged.value, views: mergeViews(base, before, after, open) });
+  const edited = pruneViews({ ...merged.value, views: mergeViews(restored, before, after, openView) });
   const patches = isLiteral ? [] : viewPatches(compareText(after, edited));
   const stored = applyPatches(after.text, patches).split("\n");
   const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);
@@ -81,7 +71,17 @@ export function editText(
     ...lineAt(after.text, after.text.split("\n", index + 1).join("\n").length),
     text: lines[index] ?? "",
   }));
-  return { design, view: toView(readPatched(after, [...invalidLines, ...patches], design), design) };
+  const view = toView(readPatched(after, [...invalidLines, ...patches], design), design);
+  return { design, view: withRestoredNote(view, returned) };
+}
+
+/** The author might mean a new component, and should know that it has the old one's details before sharing it. */
+function withRestoredNote(view: TextView, returned: readonly ItemRef[]): TextView {
+  const ids = new Set(idsOf(returned));
+  const first = view.items.find(({ table, id }) => table === "nodes" && ids.has(id));
+  if (first === undefined) return view;
+  const note = { at: first.at, text: "Restored with its earlier position and details.", isNote: true };
+  return { ...view, problems: [...view.problems, note] };
 }
 
 /** Keeps the note about a rename, unless the patches move its range. */

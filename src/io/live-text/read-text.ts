@@ -6,10 +6,12 @@ import { limits } from "#src/core/design/limits.ts";
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { openText, routeEdit, withGuesses } from "../text-syntax/open-text.ts";
 import { journeysNamed } from "../text-syntax/parse-journey-header.ts";
-import { missingBrace, parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
+import { missingBrace, parseStatements } from "../text-syntax/parse-statements.ts";
+import { parseViewsOrGroups } from "../text-syntax/parse-views-or-groups.ts";
 import type { ParseWarning } from "../text-syntax/parsed-text.ts";
 import { planText } from "../text-syntax/plan-text.ts";
 import { bindReading, storedIdOf } from "./bind-reading.ts";
+import { findKeptViews } from "./find-kept-views.ts";
 import { lineAt, sliceOf } from "./text-patches.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 
@@ -21,30 +23,45 @@ const maxRecentLength = 300_000;
 
 /** Reads a text with the IDs of its design. */
 export function readText(text: string, design: Design): Reading {
-  return bindReading(readAlone(text), design, storedIdOf(design));
+  return bindReading(readAlone(text, design), design, storedIdOf(design));
 }
 
-/** Reads a text as a file would be read, except that notes are only comments, and a line with an error is skipped. */
-export function readAlone(text: string): Reading {
+/**
+ * Reads a text as a file would be read, except that notes are only comments, and a line with an error is skipped.
+ * @param owner the design whose views stay views, even if they list a component that no line has
+ */
+export function readAlone(text: string, owner?: Design): Reading {
+  const reading = readCached(text, []);
+  const keptViews = owner === undefined ? [] : findKeptViews(reading.parsed, owner);
+  return keptViews.length === 0 ? reading : readCached(text, keptViews);
+}
+
+function readCached(text: string, keptViews: readonly number[]): Reading {
   if (sumBy([...recentReadings.keys()], ({ length }) => length + 1000) > maxRecentLength) recentReadings.clear();
-  return getOrCreate(recentReadings, text, () => readWithout(text, []));
+  return getOrCreate(recentReadings, `${keptViews.join()}:${text}`, () => readWithout(text, [], keptViews));
 }
 
-export const readStoredText = ({ text }: Design): Reading => readAlone(text?.lines?.join("\n") ?? "");
+export const readStoredText = (design: Design): Reading => readAlone(design.text?.lines?.join("\n") ?? "", design);
 
-function readWithout(text: string, errors: readonly ParseWarning[]): Reading {
+/** Only the whole text tells a view from a group. */
+function withoutViews(text: string): string {
+  const { views = [] } = parseStatements(text);
+  return views.reduceRight((rest, { at }) => rest.slice(0, at.from) + rest.slice(at.to), text);
+}
+
+function readWithout(text: string, errors: readonly ParseWarning[], keptViews: readonly number[]): Reading {
   const source = errors.reduce((rest, { at }) => {
     const { from, to } = lineAt(rest, at.from);
     return rest.slice(0, from) + rest.slice(from, to).replace(/[^{}]/g, " ") + rest.slice(to);
   }, text);
   const editStart = source.search(routeEdit);
-  const earlier = editStart > 0 ? openText("", source.slice(0, editStart)) : null;
+  const earlier = editStart > 0 ? openText("", withoutViews(source.slice(0, editStart))) : null;
   const start = earlier?.ok ? earlier.value : emptyDesign();
-  const parsed = parseTextSyntax(source, start);
+  const parsed = parseViewsOrGroups(source, start, keptViews);
   const plan = planText({ ...parsed, notes: [] }, { design: start, maxNodes: limits.nodes, isWholeDesign: true });
   const canSkip = parsed.declarations === undefined && errors.length < maxSkippedLines;
   if (plan.error && plan.error.code !== "too-large" && canSkip)
-    return readWithout(text, [...errors, ...plan.warnings.slice(0, 1)]);
+    return readWithout(text, [...errors, ...plan.warnings.slice(0, 1)], keptViews);
   const added = upsertRecords(start, { records: plan.drawn, kinds: kindDirectory });
   const design = added.ok ? withGuesses(plan.stored ?? start, added.value) : start;
   const mentions = parsed.nodes.flatMap((each, index) => {

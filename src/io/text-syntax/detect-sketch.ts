@@ -2,7 +2,7 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { designHeader, parseDeclarations } from "./declarations/parse-declarations.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
 import { arrow, fence, isSentence, maxWordsInName } from "./parse-pasted-text.ts";
-import { parseTextSyntax } from "./parse-text-syntax.ts";
+import { parseStatements } from "./parse-statements.ts";
 import type { ParsedNode } from "./parsed-text.ts";
 
 const sampleLength = 50_000;
@@ -22,7 +22,7 @@ export function isSketch(text: string): boolean {
   if (designHeader.test(sample)) return true;
   if (otherLanguage.test(sample)) return false;
   const lines = contentLines(sample).slice(0, sampleLines);
-  const { nodes } = parseTextSyntax(lines.filter((line) => arrow.test(line)).join("\n"));
+  const { nodes } = parseStatements(lines.filter((line) => arrow.test(line)).join("\n"));
   const connected = new Set(nodes.map(({ name }) => name.toLowerCase()));
   const types = lines.map((line) => classifyLine(line, connected));
   const count = (wanted: LineType): number => types.filter((type) => type === wanted).length;
@@ -31,11 +31,11 @@ export function isSketch(text: string): boolean {
 
 /** Returns true if a component has a request rate, which no other diagram language can express. */
 export function hasRate(text: string): boolean {
-  return parseTextSyntax(text.slice(0, sampleLength)).nodes.some(({ rates }) => rates !== undefined);
+  return parseStatements(text.slice(0, sampleLength)).nodes.some(({ rates }) => rates !== undefined);
 }
 
 export function hasJourneyBlock(text: string): boolean {
-  return parseTextSyntax(text.slice(0, sampleLength)).journeys !== undefined;
+  return parseStatements(text.slice(0, sampleLength)).journeys !== undefined;
 }
 
 export function isProse(text: string): boolean {
@@ -65,7 +65,7 @@ type LineType = "statement" | "neutral" | "other";
 
 /** @param connected the lowercase names on the lines that have an arrow */
 function classifyLine(line: string, connected?: ReadonlySet<string>): LineType {
-  const { nodes, arrows, notes, journeys } = parseTextSyntax(line);
+  const { nodes, arrows, notes, journeys } = parseStatements(line);
   if (journeys !== undefined) return "statement";
   const components = nodes.filter(({ isGroup }) => !isGroup);
   if (!components.every(isPlausible)) return "other";

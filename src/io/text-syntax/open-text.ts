@@ -10,6 +10,7 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
+import { checkTextSize } from "./check-text-size.ts";
 import { withoutProse } from "./detect-sketch.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText, ParseWarning } from "./parsed-text.ts";
@@ -17,6 +18,7 @@ import { planText } from "./plan-text.ts";
 
 /** Opens a sketch that was detected by its content, and so can have sentences around it. */
 export function openDetectedText(name: string, source: string): DesignReadResult {
+  if (checkTextSize(source) !== null) return openText(name, source);
   const { text, proseLines } = withoutProse(source);
   const read = openText(name, text);
   const [line] = proseLines;
@@ -36,7 +38,7 @@ export function openText(name: string, text: string, isWholeDesign = true): Desi
     return applyText(emptyDesign(title), parsed, source, isWholeDesign);
   };
   const start = text.search(routeEdit);
-  if (start <= 0) return open(text);
+  if (start <= 0 || checkTextSize(text) !== null) return open(text);
   const first = open(text.slice(0, start));
   // Blanks keep the line numbers of warnings.
   const rest = text.slice(0, start).replace(/[^\n]/g, "") + text.slice(start);

@@ -1,7 +1,10 @@
 import type { Design } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { checkTextSize } from "./check-text-size.ts";
 import { designHeader } from "./declarations/parse-declarations.ts";
+import { parseStatements } from "./parse-statements.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";
 
@@ -28,6 +31,10 @@ export interface PastedText extends ParsedText {
  * Otherwise, returns null. Code fences and the sentences around the diagram are skipped.
  */
 export function parsePastedText(text: string, design?: Design): PastedText | null {
+  if (checkTextSize(text) !== null) {
+    const startsAsDiagram = parsePastedText(text.slice(0, limits.textFieldLength), design) !== null;
+    return startsAsDiagram ? parseTextSyntax(text) : null;
+  }
   if (designHeader.test(text)) return parseTextSyntax(text.replace(new RegExp(fence, "gm"), ""), design);
   if (designDescription.test(text)) return null;
   const unfenced = text.split(/\r\n|[\n\r]/).filter((line) => !fence.test(line));
@@ -58,7 +65,7 @@ export function isSentence(line: string): boolean {
 
 function hasBlock(text: string, design: Design | undefined): boolean {
   if (!/^(?:journey|view)\b/im.test(text)) return false;
-  const { journeys, views } = parseTextSyntax(text, design);
+  const { journeys, views } = parseStatements(text, design);
   return (journeys ?? views) !== undefined;
 }
 

@@ -19,10 +19,12 @@ const item =
 const unquote = (text: string): string => takeQuoted(new Cursor(text)) ?? text;
 
 /** Consumes a block such as "view Data { api, db }". Returns null without advancing if there's none. */
-export function takeView(cursor: Cursor): ParsedView | null {
-  const found = cursor.takeSticky(block);
+export function takeView(cursor: Cursor, groups: ReadonlySet<number>): ParsedView | null {
+  const found = cursor.matchSticky(block);
   if (found === null) return null;
   const [, indent = "", name = "", list = "", brace] = found;
+  if (groups.has(found.index + indent.length)) return null;
+  cursor.offset += found[0].length;
   const members: ViewMember[] = [];
   const comments: string[] = [];
   const start = cursor.offset - (list + brace).length;

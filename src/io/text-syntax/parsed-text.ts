@@ -249,6 +249,10 @@ export interface ParsedText {
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
   readonly views?: readonly ParsedView[];
+  /** The blocks that were read as groups only because they introduce a component. */
+  readonly viewLikeGroups?: readonly ParsedView[];
+  /** Set if the text was too large to parse. */
+  readonly error?: TextError;
   readonly declarations?: ParsedDeclarations;
   /** Facts about the whole design, as in "design (3 zones)". */
   readonly facts?: readonly Fact[];

@@ -70,6 +70,7 @@ const maxQuickAddNodes = 200;
 
 /** Matches parsed text against a design to find what to add and what to update, and positions the new elements. */
 export function planText(input: ParsedText, context: PlanContext): TextPlan {
+  if (input.error !== undefined) return refuse(input.error);
   const { design, selected = new Set(), maxNodes = maxQuickAddNodes } = context;
   const declared = planDeclarations(input, design);
   const nameIndex = new NodeNameIndex(declared.design.nodes.values(), selected);
@@ -89,7 +90,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(scheduled, draft, warn) }, draft);
 
   const { ids, finish, truncatedAt: extraNodeAt } = planNodes(parsed, draft, nameIndex, warn, maxNodes);
-  if (extraNodeAt !== undefined) return refuseOverLimit(extraNodeAt, maxNodes, "new components");
+  if (extraNodeAt !== undefined) return refuse({ ...overLimit(maxNodes, "new components"), at: extraNodeAt });
   const blocks = new JourneyPlanner(parsed, ids, draft, warn);
   for (const [index, component] of parsed.nodes.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
@@ -102,7 +103,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     return !reusesPath(design, { source, target, ...to?.[0]?.flow }, (text) => warn({ at, text }));
   });
   const { hops, links, truncatedAt } = planConnections({ ...parsed, arrows }, ids, selected, draft, warn);
-  if (truncatedAt !== null) return refuseOverLimit(truncatedAt, limits.edges, "connections");
+  if (truncatedAt !== null) return refuse({ ...overLimit(limits.edges, "connections"), at: truncatedAt });
   finish();
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
@@ -145,8 +146,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
 }
 
 /** Returns a plan that changes nothing, because part of a design could pass where the whole design fails. */
-function refuseOverLimit(at: TextRange, limit: number, pluralNoun: string): TextPlan {
-  const error = { ...overLimit(limit, pluralNoun), at };
+function refuse(error: TextError): TextPlan {
   return {
     drawn: { nodes: [], edges: [], journeys: [], annotations: [] },
     isEmpty: true,
@@ -157,7 +157,7 @@ function refuseOverLimit(at: TextRange, limit: number, pluralNoun: string): Text
     links: [],
     ties: [],
     error,
-    warnings: [{ at, text: formatTextError(error) }],
+    warnings: [{ at: error.at, text: formatTextError(error) }],
   };
 }
 

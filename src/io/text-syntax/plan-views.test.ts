@@ -42,6 +42,31 @@ test.each([
   expect(nodes.map(({ name }) => name)).toContainEqual(expect.stringMatching(/^view/i));
 });
 
+test.each([
+  "users 100/s -> web\nview layer { web, templates }",
+  "view layer {\n  templates\n  web\n}\nusers 100/s -> web",
+  "users 100/s -> web; app { view layer { web; templates (service) } }",
+])("reads the list in %j as a group, because it introduces a component", (text) => {
+  const { design, warnings } = applyTextSyntax(text);
+  const parents = ["web", "templates"].map((id) => design.nodes.get(id)?.parent);
+  expect([parents, design.views.size, warnings]).toEqual([["view-layer", "view-layer"], 0, []]);
+});
+
+test("lets a view list such a group and its members", () => {
+  const { design } = applyTextSyntax("view layer { web, templates }\nview A { templates }\nview B { view layer }");
+  expect(viewsOf(design).map(({ members }) => members)).toEqual([["templates"], ["view-layer"]]);
+});
+
+test("says that a likely typo made a group", () => {
+  const [warning] = parseTextSyntax("billing\nview Money { biling }").warnings;
+  expect(warning).toMatchObject({ text: expect.stringContaining("not a view"), quickFix: { replacement: "billing" } });
+});
+
+test("keeps an existing view if an edit lists an unknown member", () => {
+  const { drawn } = planText(parseTextSyntax("view data { api, search }", shop), { design: shop });
+  expect(drawn).toMatchObject({ nodes: [], views: [{ id: "view-data", members: ["api"] }] });
+});
+
 test("reports an unknown member with its line, and adds no component", () => {
   const read = openText("a", "api\nview A {\n  apy\n  journey Buy\n}");
   expect(read.ok && [read.value.nodes.size, read.notes]).toMatchObject([
@@ -72,7 +97,7 @@ test.each(["api -> redis # hot", "vpc { fans }", "backend { redis }", 'design "A
 
 test.each(["view A { api, db }", "view A {\n  api\n  db\n}"])("detects %j in a file and on the clipboard", (block) => {
   expect([detectFormat(`api -> db\n${block}`), isSketch(`api -> db\n${block}`)]).toEqual([null, true]);
-  expect(parsePastedText(block)?.views).toHaveLength(1);
+  expect(parsePastedText(block, applyTextSyntax("api -> db").design)?.views).toHaveLength(1);
 });
 
 test("leaves views out of a copied selection", () => {

@@ -1,3 +1,4 @@
+import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
@@ -7,7 +8,7 @@ import type { Draft } from "./design-draft.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import { journeysNamed } from "./parse-journey-header.ts";
-import type { ParsedText, Warn } from "./parsed-text.ts";
+import type { ParsedText, ViewMember, Warn } from "./parsed-text.ts";
 
 /** Returns one view per block. Call this once all components and journeys exist. */
 export function planViews(
@@ -21,10 +22,9 @@ export function planViews(
   return views.map((block) => {
     const members = new Set<string>();
     let journey: string | undefined;
-    for (const { at, name, id = "", isJourney } of block.members) {
-      const record = isJourney
-        ? journeysNamed(draft, name)[0]
-        : (draft.nodes.get(id) ?? nameIndex.findAnywhere(name) ?? draft.nodes.get(name));
+    for (const member of block.members) {
+      const { at, name, isJourney } = member;
+      const record = isJourney ? journeysNamed(draft, name)[0] : findMember(member, draft, nameIndex);
       const noun = isJourney ? "journey" : "component or group";
       if (!record) warn({ at, text: `No ${noun} is named “${name}”. Check the name, or add it outside the view.` });
       else if (!isJourney) members.add(record.id);
@@ -35,6 +35,14 @@ export function planViews(
     const view = unmatched.get(normalizeForSearch(name))?.shift() ?? { id: draft.newId(`view ${name}`), name };
     return withListedMembers(view, [...members], journey);
   });
+}
+
+export function findMember(
+  { id = "", name }: ViewMember,
+  draft: Draft,
+  nameIndex: NodeNameIndex,
+): DesignNode | undefined {
+  return draft.nodes.get(id) ?? nameIndex.findAnywhere(name) ?? draft.nodes.get(name);
 }
 
 /** Makes a view show exactly what its block lists. Its layout and annotations stay. */

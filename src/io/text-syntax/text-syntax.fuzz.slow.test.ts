@@ -12,7 +12,7 @@ import {
 } from "#tests/models/text-syntax-properties.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { Cursor } from "./cursor.ts";
-import { parseTextSyntax } from "./parse-text-syntax.ts";
+import { parseStatements } from "./parse-statements.ts";
 import { planText } from "./plan-text.ts";
 
 test("any text produces a valid design whose export round-trips", () => {
@@ -88,7 +88,7 @@ describe("parsing takes linear time", () => {
 
   test.each(units)("for %j repeated", (unit) => {
     const cursor = new Cursor(unit.repeat(length / unit.length));
-    const parsed = parseTextSyntax(cursor.text, undefined, cursor);
+    const parsed = parseStatements(cursor.text, undefined, undefined, cursor);
     // Parsing is linear: it reads each character at most once per character of an operator, plus a few more times.
     expect(cursor.charsExamined).toBeLessThan(40 * length);
     expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
@@ -97,7 +97,7 @@ describe("parsing takes linear time", () => {
   test("for random lines", () => {
     const text = fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 }).join("\n");
     const cursor = new Cursor(text);
-    parseTextSyntax(text, undefined, cursor);
+    parseStatements(text, undefined, undefined, cursor);
     expect(text.length).toBeGreaterThan(100_000);
     expect(cursor.charsExamined).toBeLessThan(40 * text.length);
   });

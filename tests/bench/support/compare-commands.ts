@@ -28,6 +28,7 @@ export async function compareCommands(
   line: string,
   files: Readonly<Record<string, string>> = {},
   target?: Target,
+  expectedError?: string,
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-bench-"));
   try {
@@ -36,7 +37,7 @@ export async function compareCommands(
       title: line,
       reference: baselineCommit,
       maxRatios: speedups[`${baselineCommit.slice(0, 8)} ${line}`] ?? {},
-      measure: () => measureProcess(cli, line, folder),
+      measure: () => measureProcess(cli, line, folder, expectedError),
       measureReference: () => measureProcess(baselineCli, line, folder),
       ...(target &&
         ("budget" in target
@@ -53,14 +54,15 @@ export async function compareCommands(
 }
 
 /** Includes startup and all threads. */
-function measureProcess(program: string, line: string, cwd: string): Costs {
+function measureProcess(program: string, line: string, cwd: string, expectedError?: string): Costs {
   const args = ["--eval", launcher, "--", "--import", usageHook, program, ...line.split(" ")];
   const { status, stderr } = spawnSync(process.execPath, args, {
     cwd,
     stdio: ["ignore", "ignore", "pipe"],
     encoding: "utf8",
   });
-  if (status !== 0) throw new Error(`${program} exited with ${status}: ${stderr}`);
+  const isExpected = expectedError === undefined ? status === 0 : status !== 0 && stderr.includes(expectedError);
+  if (!isExpected) throw new Error(`${program} exited with ${status}: ${stderr}`);
   const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr.split("USAGE").at(-1) ?? "");
   return { "CPU time, s": (userCPUTime + systemCPUTime) / 1e6, "peak memory, MB": maxRSS / 1024 };
 }

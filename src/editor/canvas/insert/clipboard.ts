@@ -128,7 +128,8 @@ async function pasteMermaid(tools: CanvasTools, text: string, pointer: Position 
 function pasteDiagram(tools: CanvasTools, parsed: PastedText | null, text: string, pointer: Position | null): boolean {
   const { session } = tools;
   const message = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view), parsed.wording);
-  if (message === null) return false;
+  // Text that's too large to parse doesn't fit in a note either.
+  if (message === null) return parsed?.error !== undefined;
   // The pasted components are selected, but the analysis is more useful than a list of them.
   uiStore(session).set(isInspectorHiddenSlice, true);
   const { design, selectedNodes, undoLabel } = session.getState();

@@ -1,5 +1,6 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
+import { parseStatements } from "#src/io/text-syntax/parse-statements.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 
 const maxCachedLines = 2000;
@@ -7,7 +8,8 @@ const cache = new Map<string, ParsedText>();
 
 /** Parses one line without its context. The cache lets a keystroke parse only the line that it changes. */
 export function parseLine(line: string): ParsedText {
+  if (checkTextSize(line, true) !== null) return parseLine("");
   if (cache.size > maxCachedLines) cache.clear();
   // Out of context, a journey header is only recognized before a brace.
-  return getOrCreate(cache, line, () => parseTextSyntax(/^\s*journey [^{]*$/i.test(line) ? `${line}{` : line));
+  return getOrCreate(cache, line, () => parseStatements(/^\s*journey [^{]*$/i.test(line) ? `${line}{` : line));
 }
