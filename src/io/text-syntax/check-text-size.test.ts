@@ -16,7 +16,7 @@ test.each([
   ["views", "view A { api }\n".repeat(100_000), "50,000 lines"],
   ["lines after an export", `design "A" {\n}\n${lines}`, "50,000 lines"],
   ["lines in an export", `design "A" {\n${"  a -> b\n".repeat(400_000)}}`, "250,000 arrows"],
-  ["characters in a name", "a".repeat(2_000_001), "2,000,000 characters"],
+  ["characters in a name", "a".repeat(2_000_001), "2M characters"],
   ["semicolons", lines.replaceAll("\n", ";"), "100,000 names and values"],
   ["calls in a chain", "a -> ".repeat(110_000), "100,000 names and values"],
   ["members of a list", `a -> [${"b, ".repeat(110_000)}]`, "100,000 names and values"],
