@@ -8,6 +8,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { updateLink } from "./file-links.ts";
+import { followBrowserOnly } from "./follow-browser-only.ts";
 import { followFile } from "./follow-file.ts";
 
 const copySuffix = " (conflicted copy)";
@@ -24,6 +25,7 @@ export function FileNotices({ fileId }: { readonly fileId: string }): ReactEleme
     }
     const controller = new AbortController();
     followFile(session, { saveCopy, signal: controller.signal });
+    followBrowserOnly(session, controller.signal);
     return () => controller.abort();
   }, [session]);
   const stopButton = (

@@ -40,7 +40,7 @@ export async function syncFile(
   }
 
   const changed = await requestFile(link);
-  const { design, revision } = getState();
+  const { design, revision, removedItems } = getState();
   const { text, printed } = await print(design, link);
   const hasEdits = printed !== link.printed;
   if (changed === null) {
@@ -51,7 +51,9 @@ export async function syncFile(
   const file: WatchedFile = JSON.parse(changed);
   // The page can close before it gets the response to a save.
   if (file.text.trimEnd() === text.trimEnd()) return record(design, file.version);
-  const next = await readContent(design, file);
+  const next = await readContent(design, file, removedItems);
+  // A design file with comments can differ from the printout and still have the same design.
+  if (!file.isText && (await print(next, link)).text === text) return record(design, file.version);
   if (signal.aborted || getState().design !== design) return null;
   const rejection = session.applyDesign(`Load ${link.name}`, next, `${file.version} ${revision}`);
   if (rejection !== null) throw new Error(rejection);

@@ -3,15 +3,14 @@ import styles from "#src/app/application.module.css";
 import { hashOf } from "#src/app/route.ts";
 import { addDesign, storage } from "#src/app/services.ts";
 import { StatusScreen } from "#src/app/status-screen.tsx";
-import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { showTextPane } from "#src/editor/ui-store/text-pane-state.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
-import { titleFromFileName } from "#src/io/text-syntax/open-text.ts";
-import { printContent, readContent } from "./file-content.ts";
+import { printContent, readContent, withFileTitle } from "./file-content.ts";
 import { readLinks, updateLink } from "./file-links.ts";
 import { requestFile } from "./request-file.ts";
 
@@ -40,8 +39,7 @@ async function linkDesign(token: string): Promise<string> {
     return link.designId;
   }
   const read = await readContent(emptyDesign(), file);
-  const isUnnamed = read.name === defaultDesignName && !file.text.includes(defaultDesignName) && file.isText;
-  const design = isUnnamed ? { ...read, name: titleFromFileName(file.name) } : read;
+  const design = withFileTitle(read, file);
   const printed = checksum(await printContent(design, file.isText));
   const designId = await addDesign(design);
   updateLink(file.id, { ...fields, designId, token, printed });

@@ -1,10 +1,14 @@
+import { Suspense } from "react";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import type { SaveState } from "#src/editor/session/session.ts";
-import { fileStatusSlice } from "#src/editor/ui-store/file-status.ts";
+import { browserOnlySlice, fileStatusSlice } from "#src/editor/ui-store/file-status.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./top-bar.module.css";
+
+const LazyBrowserOnlyNote = lazyComponent(async () => (await import("./browser-only-note.tsx")).BrowserOnlyNote);
 
 const timeOfDay = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 const dayAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
@@ -42,11 +46,19 @@ export function SaveIndicator() {
   const isFollowing = saveState.state === "read-only" && saveState.isFollowing === true;
   const hasProblem = saveState.state === "failed" || saveState.state === "read-only";
   const file = useUi(fileStatusSlice);
+  const browserOnly = useUi(browserOnlySlice);
   // A banner announces a watched file's problem.
   if (file !== null && !hasProblem)
     return (
-      <span className={styles["saved"]} data-state={file.problem ? "failed" : "saved"} title={file.label}>
-        {file.label}
+      <span className={styles["file"]}>
+        <span className={styles["saved"]} data-state={file.problem ? "failed" : "saved"} title={file.label}>
+          {file.label}
+        </span>
+        {browserOnly.length > 0 && !file.problem && (
+          <Suspense>
+            <LazyBrowserOnlyNote parts={browserOnly} />
+          </Suspense>
+        )}
       </span>
     );
   return (
