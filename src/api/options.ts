@@ -1,4 +1,3 @@
-import type { Design } from "#src/core/design/document.ts";
 import type { OpenOptions } from "#src/io/files/opened-design.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import type { ImportOptions } from "./types.ts";
@@ -72,10 +71,7 @@ export function today(): string {
 /** Converts the import options that the library, the MCP server, and the CLI share. */
 export function toOpenOptions(
   { rate = 0, reads = 0, writes = 0, samplingRate, page, profiles = [] }: Omit<ImportOptions, "files" | "update">,
-  {
-    readNearby,
-    current,
-  }: { readonly readNearby?: OpenOptions["readNearby"]; readonly current?: Design | undefined } = {},
+  { readNearby, repository, current }: Pick<OpenOptions, "readNearby" | "repository" | "current"> = {},
 ): OpenOptions {
   return {
     ratePerSecond: rate,
@@ -85,6 +81,7 @@ export function toOpenOptions(
     ...(samplingRate !== undefined && { samplingRate }),
     ...(page !== undefined && (/^[1-9]\d*$/.test(`${page}`) ? { page: Number(page) - 1 } : { pageName: `${page}` })),
     ...(readNearby && { readNearby }),
+    ...(repository && { repository }),
     ...(current && { current }),
   };
 }

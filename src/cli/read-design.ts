@@ -61,7 +61,7 @@ export async function openInput(
   const { with: others = [], profile: profiles = [], update } = flags;
   const found = findInputFiles([file, ...others], (path) => readBytes(path));
   const current = update === undefined ? undefined : await readDesign(update);
-  const options = toOpenOptions({ ...flags, profiles }, { readNearby: found.readNearby, current });
+  const options = toOpenOptions({ ...flags, profiles }, { ...found, current });
   return { found, opened: toOpenedDesign(await readFilesOnDemand(found.files, options), options) };
 }
 

@@ -2,11 +2,13 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { InputFile } from "#src/io/files/identify-file.ts";
+import type { Repository } from "#src/io/files/read-files.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
 import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
 import { isGenericName, isTerraformPath } from "#src/io/import/paths.ts";
 import { folderLimits, isIgnoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
 import { isWithin } from "./file-access.ts";
+import { openRepository } from "./open-repository.ts";
 
 /** Limits on the files that the user didn't name. */
 const limits = { depth: 5, entries: 20_000, referencedBytes: 5_000_000 };
@@ -24,6 +26,7 @@ interface FoundInput {
   readonly notice: string | null;
   /** Reads a file that another one refers to, such as ".env". */
   readonly readNearby: (path: string) => Uint8Array | undefined;
+  readonly repository: Repository;
 }
 
 /**
@@ -44,10 +47,10 @@ export function findInputFiles(
     [root, ...paths.filter(isFolder)].some((folder) => isWithin(folder, path));
   const budget = { entries: limits.entries, ...folderLimits };
   let isTruncated = false;
-  const readRegular = (path: string, maxBytes: number): Uint8Array | undefined => {
+  const readRegular = (path: string, maxBytes: number, canLeave = !isConfined): Uint8Array | undefined => {
     try {
       const stats = isAllowed(path) ? statSync(path) : null;
-      if (!stats?.isFile() || (isConfined && !isInside(path))) return undefined;
+      if (!stats?.isFile() || !(canLeave || isInside(path))) return undefined;
       if (budget.files === 0 || stats.size > Math.min(maxBytes, budget.bytes)) {
         isTruncated = true;
         return undefined;
@@ -91,6 +94,7 @@ export function findInputFiles(
     files: files.map((file) => ({ ...file, projectName })),
     notice: isTruncated ? truncationNotice : null,
     readNearby: (path) => (isAbsolute(path) ? undefined : readRegular(resolve(root, path), limits.referencedBytes)),
+    repository: openRepository(root, (path) => readRegular(path, limits.referencedBytes, true), isAllowed),
   };
 }
 

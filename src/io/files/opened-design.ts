@@ -21,6 +21,7 @@ export interface OpenedDesign {
 export interface OpenFailure {
   readonly file: string;
   readonly problems: readonly Problem[];
+  readonly unreadSource?: string;
 }
 
 /** Returns the one design that the files contain or describe. */
@@ -30,8 +31,11 @@ export function toOpenedDesign(
 ): Result<OpenedDesign, OpenFailure> {
   const refuse = (file: string, message: string, expected: string) =>
     fail<OpenFailure>({ file, problems: [{ code: "not-allowed", path: "$", message, expected }] });
-  for (const outcome of outcomes)
-    if (outcome.type === "error") return fail({ file: outcome.path, problems: outcome.problems });
+  const error = outcomes.find((each) => each.type === "error");
+  if (error !== undefined) {
+    const { path, problems, unreadSource } = error;
+    return fail({ file: path, problems, ...(unreadSource !== undefined && { unreadSource }) });
+  }
   const [outcome] = outcomes;
   if (outcome === undefined || outcome.type === "error")
     return refuse("", "The folder has no file to import.", "a folder with a design, a diagram, or deployment files");

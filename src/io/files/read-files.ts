@@ -4,7 +4,7 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, ascending, definedFields } from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields, groupBy, unique } from "#src/core/util/collections.ts";
 import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import { reject } from "../formats/format-reader.ts";
@@ -35,6 +35,8 @@ export type ReadOutcome =
       readonly problems: readonly Problem[];
       /** Set if the file is a load test result, which can calibrate a design but can't become one. */
       readonly isLoadTest?: true;
+      /** The path of the local module or base whose absence is the cause. */
+      readonly unreadSource?: string;
     };
 
 export interface Readers {
@@ -42,12 +44,24 @@ export interface Readers {
   readonly embedded?: FormatReader | undefined;
 }
 
+/** The files around an import. Paths are relative to the imported folder, and can start with "..". */
+export interface Repository {
+  readonly read: (path: string) => Uint8Array | undefined;
+  /** Returns the names of the files in a folder. */
+  readonly list: (folder: string) => readonly string[];
+}
+
+/** An environment in these formats is usually a folder beside its modules or bases. */
+const modularFormats: readonly string[] = ["hcl", "kubernetes"];
+
 export interface ReadContext extends ReadOptions {
   readonly readersOf: (format: ReadableFormat) => Readers;
   /** The design to update. The page that it came from is the default. */
   readonly current?: Design | undefined;
   /** Reads a referenced file that the user didn't provide. */
   readonly readNearby?: (path: string) => Uint8Array | undefined;
+  /** Replaces `readNearby` for Terraform source and Kustomize. */
+  readonly repository?: Repository;
 }
 
 /** Input shorter than this can't exceed the length limit when saved, because saving expands a design by at most 40×. */
@@ -98,34 +112,44 @@ function toOutcome({ path, source, notes, isLoadTest }: IdentifiedFile, result: 
 function readGraphs(
   byFormat: ReadonlyMap<ReadableFormat, readonly IdentifiedFile[]>,
   all: readonly IdentifiedFile[],
-  { readersOf, readNearby, current, page, pageName, profiles = [] }: ReadContext,
+  { readersOf, readNearby, repository, current, page, pageName, profiles = [] }: ReadContext,
 ): ReadOutcome {
   const provided = new Map(all.map(({ path, source }) => [path, source ?? undefined]));
   const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
   const requested = new Set([...used].map(({ path }) => path));
-  const findFile = (path: string, isHidden = false): SourceFile | undefined => {
+  const findFile = (read: ReadContext["readNearby"], path: string, isHidden = false): SourceFile | undefined => {
     requested.add(path);
     if (!provided.has(path)) {
-      const bytes = readNearby?.(path);
+      const bytes = read?.(path);
       provided.set(path, (bytes && identifyFile({ path, bytes }).source) ?? undefined);
     }
     const file = provided.get(path);
     if (file !== undefined && !isHidden) used.add(file);
     return file;
   };
-  const options = { profiles, ...definedFields({ page, pageName }) };
+  const byFolder = groupBy(all, ({ path }) => folderOf(path));
+  const listFolder = (folder: string): readonly string[] => {
+    const names = (byFolder.get(folder) ?? []).map(({ path }) => baseName(path));
+    return unique([...names, ...(repository?.list(folder) ?? [])]);
+  };
+  const options = { listFolder, profiles, ...definedFields({ page, pageName }) };
   const graphs: ImportedGraph[] = [];
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);
     if (first === undefined) continue;
-    const input: ReadInput = { ...options, files: [first, ...others], findFile };
+    const read = repository && modularFormats.includes(format.folder) ? repository.read : readNearby;
+    const input: ReadInput = {
+      ...options,
+      files: [first, ...others],
+      findFile: (path, isHidden) => findFile(read, path, isHidden),
+    };
     const { readGraph } = readersOf(format);
     const result = graphs.length === 0 ? readNamedPage(readGraph, input, current) : readSafely(readGraph, input);
     if (!result.ok) {
-      const { message, at } = result.problem;
+      const { message, at, unreadSource } = result.problem;
       const expected = `a valid ${format.title} file`;
       const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at?.file && { line: at.line }) };
-      return { type: "error", path: at?.file ?? first.path, problems: [problem] };
+      return { type: "error", path: at?.file ?? first.path, problems: [problem], ...definedFields({ unreadSource }) };
     }
     const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
     graphs.push(withoutCredentials({ ...result.value, warnings: [...notes, ...result.value.warnings] }));

@@ -1,5 +1,6 @@
 import type { Result } from "#src/core/util/result.ts";
-import type { ImportedGraph, ImportWarning, SourceLocation } from "./imported-graph.ts";
+import type { ImportedGraph, SourceLocation } from "./imported-graph.ts";
+import type { ReadFailure } from "./read-error.ts";
 
 /** A decoded file with "\n" line endings. `path` uses "/" and is relative to the folder that the files share. */
 export interface SourceFile {
@@ -28,10 +29,12 @@ export interface ReadInput extends ReadOptions {
    * @param isHidden leaves the file out of the import's list of files
    */
   readonly findFile: (path: string, isHidden?: boolean) => SourceFile | undefined;
+  /** Returns the names of the files in a folder, including those that `findFile` can't read. */
+  readonly listFolder?: (folder: string) => readonly string[];
 }
 
 /** The graph, or one sentence with the cause and its line. */
-export type GraphResult = Result<ImportedGraph, ImportWarning>;
+export type GraphResult = Result<ImportedGraph, ReadFailure>;
 
 /** A reader is pure and synchronous. It executes nothing from its input and never throws. */
 export type GraphReader = (input: ReadInput) => GraphResult;

@@ -241,6 +241,8 @@ export interface ImportedGraph {
   readonly isExport?: boolean;
   /** The files and other inputs that the source refers to and that weren't provided, such as ".env". */
   readonly missingInputs?: readonly string[];
+  /** The paths of the local modules and manifests that belong to this page and couldn't be read. */
+  readonly unreadSources?: readonly string[];
   /** The paths of the reader's own files that have no effect on this page. */
   readonly unreadFiles?: readonly string[];
   /** The folders whose files the source lists, as a kustomization does, and the listed files that weren't provided. */

@@ -6,6 +6,9 @@ export const folderOf = (path: string): string => path.slice(0, Math.max(0, path
 /** A folder counts as inside itself. */
 export const isInside = (path: string, folder: string): boolean => folder === "" || `${path}/`.startsWith(`${folder}/`);
 
+/** Whether a result of `joinPath` leaves the imported folder. */
+export const isAbove = (path: string): boolean => isInside(path, "..");
+
 const genericWord =
   /^(?:readme|index|main|docs?|src|architecture|diagrams?|drawio|untitled|docker|compose|k8s|kube|kubernetes|kustomiz\w+|manifests?|base|overlays|terraform|tf|tofu|plan|infra\w*|deploy\w*|config|workspace|aws|gcp|azure|env\w*s|prod|production|staging|dev|local|\d*)$/i;
 

@@ -84,6 +84,7 @@ function addressOf(expression: Expression | undefined): string {
 export function expandEnvironment(project: Project, environment: Environment) {
   const instances: Instance[] = [];
   const missingInputs = new Set<string>();
+  const unreadSources = new Set<string>();
   const moves: KeyMove[] = [];
   const skippedModules = new Map<string, ImportedComponent>();
   const warnings: ImportWarning[] = [];
@@ -94,6 +95,7 @@ export function expandEnvironment(project: Project, environment: Environment) {
   /** Returns the module's outputs. */
   function addModule(folder: string, outer: Call): Lookup {
     const module = project.moduleAt(folder);
+    for (const path of project.unreadIn(folder)) unreadSources.add(path);
     const regionOf = memoize((provider) => {
       const attributes = module.get(`provider.${provider}`)?.attributes;
       return (
@@ -240,7 +242,10 @@ export function expandEnvironment(project: Project, environment: Environment) {
       caller.regionOf(passed.find(([inner]) => inner === provider)?.[1] ?? provider);
     const inputs = (): Fields => new Map([...evaluator.fieldsOf(block, scope), ...gaps]);
     const skip = (skipped: string): Value => {
-      if (folder !== undefined) missingInputs.add(key.slice(0, 100));
+      if (folder !== undefined) {
+        missingInputs.add(key.slice(0, 100));
+        unreadSources.add(folder);
+      }
       skippedModules.set(key, { key, name: key, skipped, at });
       // A helper module, such as one that builds a container definition, passes its inputs on.
       return memoize((output) => gap + (/json|definition|rendered/.test(output) ? marksOf(inputs()) : ""));
@@ -248,13 +253,7 @@ export function expandEnvironment(project: Project, environment: Environment) {
     if (folder !== undefined) {
       if (callers.includes(folder) || callers.length > maxModuleDepth)
         return skip("Calls itself or is nested too deeply");
-      if (project.moduleAt(folder).size === 0)
-        return skip("Its source is outside the import. Import a folder that contains it");
-      if (project.partialFolders.has(folder))
-        addWarning(warnings, {
-          message: "Only the standard files of local modules were read. Import the folder to read the rest.",
-          at,
-        });
+      if (project.unreadIn(folder).includes(folder)) return skip("Its source is missing or outside the import");
       return addModule(folder, {
         address,
         path: joinPath(caller.path, sourceOf(block)),
@@ -298,5 +297,5 @@ export function expandEnvironment(project: Project, environment: Environment) {
       /^aws|^google/.test(provider) ? unknown(`Provider ${provider.slice(0, 100)} has no known region`) : null,
   });
   for (const task of pending) task();
-  return { instances, missingInputs, moves, skippedModules, warnings };
+  return { instances, missingInputs, unreadSources, moves, skippedModules, warnings };
 }

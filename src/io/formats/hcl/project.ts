@@ -1,7 +1,16 @@
 import { ascending, getOrCreate, groupBy, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
-import { baseName, folderOf, isInside, isRelativePath, isTerraformPath, joinPath } from "#src/io/import/paths.ts";
+import {
+  baseName,
+  folderOf,
+  isAbove,
+  isInside,
+  isRelativePath,
+  isTerraformPath,
+  joinPath,
+} from "#src/io/import/paths.ts";
+import { ReadError } from "#src/io/import/read-error.ts";
 import { findResourceType } from "../terraform/resource-types.ts";
 import { type Block, parseHcl } from "./parse-hcl.ts";
 import { parseHclJson } from "./parse-json.ts";
@@ -18,6 +27,15 @@ export interface Environment {
   /** Estimates the number of components. */
   readonly size: number;
 }
+
+const maxLength = 5_000_000;
+
+/** Terraform ignores hidden files, such as an editor's locks. */
+const isSourceName = (name: string): boolean => /^[^.].*\.(?:tf|tofu)(?:\.json)?$/.test(name);
+
+const declarationNames: readonly string[] = ["variables", "locals"].flatMap((name) =>
+  ["tf", "tofu", "tf.json", "tofu.json"].map((type) => `${name}.${type}`),
+);
 
 const byPath = (a: SourceFile, b: SourceFile): number => (a.path < b.path ? -1 : 1);
 const isVariableFile = ({ path }: SourceFile): boolean => /\.tfvars(?:\.json)?$/i.test(path);
@@ -42,20 +60,24 @@ export function calledFolder(block: Block): string | undefined {
 interface LoadedModule {
   readonly blocks: Module;
   readonly files: readonly SourceFile[];
+  /** The paths of the files that exist and can't be read, or of the folder if it has none. */
+  readonly unread: readonly string[];
   readonly error: unknown;
 }
 
 export class Project {
   /** The files of the modules that `moduleAt` has returned. */
   readonly usedFiles = new Set<SourceFile>();
-  /** Folders that weren't provided, so only their files with standard names were found. */
-  readonly partialFolders = new Set<string>();
+  /** The folders of the loaded modules. */
+  private readonly folders = new Set<string>();
+  private length = 0;
   private readonly input: ReadInput;
   private readonly sources: ReadonlyMap<string, SourceFile[]>;
   private readonly modules = new Map<string, LoadedModule>();
 
   constructor(input: ReadInput) {
     this.input = input;
+    this.countLength(input.files);
     this.sources = groupBy(
       input.files.filter((file) => !isVariableFile(file)),
       ({ path }) => folderOf(path),
@@ -64,9 +86,15 @@ export class Project {
 
   findFile(folder: string, path: string): SourceFile | undefined {
     const joined = joinPath(folder, path);
-    return isRelativePath(path) && !/^\.\.(?:\/|$)/.test(joined)
-      ? this.input.findFile(joined, !isTerraformPath(joined))
-      : undefined;
+    // Above the import, only the folders of modules are readable.
+    const isInModule = (module: string): boolean =>
+      isAbove(module) && isInside(folderOf(joined), module) && !isAbove(joined.slice(module.length + 1));
+    const isReadable = isRelativePath(path) && (!isAbove(joined) || [...this.folders].some(isInModule));
+    return isReadable ? this.input.findFile(joined, !isTerraformPath(joined)) : undefined;
+  }
+
+  unreadIn(folder: string): readonly string[] {
+    return this.load(folder).unread;
   }
 
   /** Throws if a file is invalid. An error in a module that the environment doesn't use has no effect. */
@@ -123,17 +151,37 @@ export class Project {
     });
   }
 
+  private countLength(files: readonly SourceFile[]): void {
+    this.length += sumBy(files, ({ text }) => text.length);
+    if (this.length > maxLength)
+      throw new ReadError("The Terraform source is larger than 5 MB, so import a subfolder.");
+  }
+
+  private findSources(folder: string): Pick<LoadedModule, "files" | "unread"> {
+    const given = this.sources.get(folder) ?? [];
+    // A file that's chosen on its own can be one of several versions in its folder.
+    const isWhole = folder !== "" || given.every(({ isFromFolder }) => isFromFolder);
+    const names = isWhole ? (this.input.listFolder?.(folder) ?? []).filter(isSourceName) : declarationNames;
+    const givenNames = new Set(given.map(({ path }) => baseName(path)));
+    const files = [...given];
+    const unread: string[] = [];
+    for (const name of names.filter((each) => !givenNames.has(each))) {
+      const file = this.findFile(folder, name);
+      if (file !== undefined) {
+        this.countLength([file]);
+        files.push(file);
+      } else if (isWhole) unread.push(joinPath(folder, name));
+    }
+    return { files, unread: files.length === 0 ? [folder] : unread };
+  }
+
   private load(folder: string): LoadedModule {
     return getOrCreate(this.modules, folder, () => {
-      const given = this.sources.get(folder) ?? [];
-      const names = given.length === 0 ? ["main", "variables", "locals", "outputs"] : ["variables", "locals"];
-      const nearby = names.flatMap((name) =>
-        ["tf", "tofu", "tf.json", "tofu.json"].flatMap((type) => this.findFile(folder, `${name}.${type}`) ?? []),
-      );
+      this.folders.add(folder);
+      const found = this.findSources(folder);
       // A ".tofu" file replaces the ".tf" file with the same name, which sorts before it. Overrides apply in this order.
-      const sorted = [...nearby, ...given].sort(byPath);
+      const sorted = found.files.toSorted(byPath);
       const files = [...keyBy(sorted, ({ path }) => path.replace(/\.tofu(?=\.json$|$)/, ".tf")).values()];
-      if (given.length === 0) this.partialFolders.add(folder);
       const blocks = new Map<string, Block>();
       let error: unknown;
       for (const file of files.sort(ascending((item) => Number(isOverride(item)))))
@@ -148,7 +196,7 @@ export class Project {
         } catch (thrown) {
           error ??= thrown;
         }
-      return { blocks, files, error };
+      return { blocks, files, unread: found.unread, error };
     });
   }
 }

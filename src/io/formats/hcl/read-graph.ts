@@ -1,5 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
-import { descending, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { fail } from "#src/core/util/result.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
@@ -13,7 +13,8 @@ import { expandEnvironment } from "./expansion.ts";
 import { type Environment, Project } from "./project.ts";
 import { reasonOf, referencesIn, toPlainText } from "./values.ts";
 
-const maxLength = 5_000_000;
+const onlyModules =
+  "The resources are in modules outside the import, so import a folder that contains them or the output of “terraform show -json”.";
 /** The number of environments to try if the preferred ones create no components. */
 const maxCandidates = 6;
 
@@ -27,8 +28,6 @@ export const readGraph: GraphReader = (input) => {
 };
 
 function readEnvironment(input: ReadInput): ImportedGraph {
-  if (sumBy(input.files, ({ text }) => text.length) > maxLength)
-    throw new ReadError("The Terraform source is larger than 5 MB, so import a subfolder.");
   const project = new Project(input);
   const environments = project.listEnvironments();
   const names = environments.map(({ name }) => name);
@@ -44,10 +43,17 @@ function readEnvironment(input: ReadInput): ImportedGraph {
         .slice(0, maxCandidates);
   let problem = new ReadError("A variable file has no resources, so import its folder instead.");
   for (const environment of candidates) {
-    const { instances, skippedModules, warnings, missingInputs, moves } = expandEnvironment(project, environment);
+    const { instances, skippedModules, warnings, missingInputs, unreadSources, moves } = expandEnvironment(
+      project,
+      environment,
+    );
     const graph = buildGraph(resolveMarks(instances));
+    const hasComponents = graph.components.some(({ isGroup }) => !isGroup);
+    const [skipped] = skippedModules.values();
+    const [unread] = unreadSources;
+    if (!hasComponents && unread !== undefined) throw new ReadError(onlyModules, skipped?.at, unread);
     // An empty page still lets the user choose another.
-    if (graph.components.some(({ isGroup }) => !isGroup) || (names.length > 1 && environment === candidates.at(-1)))
+    if (hasComponents || (names.length > 1 && environment === candidates.at(-1)))
       return {
         ...graph,
         moves,
@@ -57,13 +63,13 @@ function readEnvironment(input: ReadInput): ImportedGraph {
         components: [...graph.components, ...skippedModules.values()],
         warnings: [...warnings, ...graph.warnings],
         missingInputs: [...missingInputs],
+        unreadSources: [...unreadSources],
         ...(names.length > 1 && { pages: { names, selected: environments.indexOf(environment) } }),
       };
-    const [skipped] = skippedModules.values();
     problem = new ReadError(
       skipped === undefined
         ? "The Terraform source has no servers, data stores, or other resources that serve requests."
-        : "The resources are in modules outside the import, so import a folder that contains them or the output of “terraform show -json”.",
+        : onlyModules,
       skipped?.at,
     );
   }

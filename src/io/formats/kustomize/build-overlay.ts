@@ -1,6 +1,6 @@
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { addWarning, type ImportWarning } from "#src/io/import/imported-graph.ts";
-import { baseName, folderOf } from "#src/io/import/paths.ts";
+import { baseName, folderOf, isAbove, joinPath } from "#src/io/import/paths.ts";
 import { ReadError } from "#src/io/import/read-error.ts";
 import { collect, fieldsAt, itemsAt, nodeAt, textAt, toMapping, type YamlNode } from "../workloads/yaml-node.ts";
 import { BuildResource } from "./build-resource.ts";
@@ -83,9 +83,11 @@ function include(entry: YamlNode, build: Build, isComponent = false): void {
     return;
   }
   // A missing manifest is usually a secret that Git ignores. A missing base would leave too little to analyze.
-  if (/\.(?:ya?ml|json)$/i.test(pathOf(entry) ?? "") && !files.find(entry)) {
+  const path = pathOf(entry) ?? "";
+  const isOwn = !isAbove(joinPath("", entry.text ?? "")) || !isAbove(path);
+  if (/\.(?:ya?ml|json)$/i.test(path) && isOwn && !files.find(entry)) {
     build.missing.push(entry);
-    files.listing.missing.push(pathOf(entry) ?? "");
+    files.listing.missing.push(path);
     build.skip(`The resource ${fileNameOf(entry)}`, isMissing, entry);
     return;
   }

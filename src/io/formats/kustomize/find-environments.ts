@@ -53,12 +53,18 @@ const overlayNameIn = (path: string): string | undefined =>
 function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; unlisted: readonly SourceFile[] } {
   const loader = new ManifestFiles(findFile);
   // A broken overlay fails only if it's selected.
-  const roots = new Map(
-    files.filter(isKustomization).map((file) => [file, valueOrNull(catchReadError(() => loader.parse(file)))?.[0]]),
-  );
+  const rootOf = (file: SourceFile) => valueOrNull(catchReadError(() => loader.parse(file)))?.[0];
+  const roots = new Map(files.filter(isKustomization).map((file) => [file, rootOf(file)]));
+  const given = [...roots.keys()];
   const listedIn = (file: SourceFile, keys: string): readonly SourceFile[] =>
     collect(roots.get(file), keys).flatMap((entry) => loader.find(nodeAt(entry, "path") ?? entry, true) ?? []);
-  const included = new Map([...roots.keys()].map((file) => [file, listedIn(file, "resources bases components")]));
+  const included = new Map<SourceFile, readonly SourceFile[]>();
+  // The loop also visits the bases that it adds, which are outside the imported folder.
+  for (const file of roots.keys()) {
+    const members = listedIn(file, "resources bases components");
+    included.set(file, members);
+    for (const base of members.filter(isKustomization)) getOrCreate(roots, base, () => rootOf(base));
+  }
   const fileKeys = "resources bases components patches patchesStrategicMerge transformers generators";
   const listed = new Set([...roots.keys()].flatMap((file) => listedIn(file, fileKeys)));
   const isEnvironment = (folder: string): boolean =>
@@ -67,17 +73,17 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
   const parts = new Set(
     [...included].flatMap(([file, bases]) => bases.filter(({ path }) => labelOf(path) === labelOf(file.path))),
   );
-  const overlays = [...roots.keys()]
+  const overlays = given
     .filter((file) => textAt(roots.get(file), "kind") !== "Component" && !parts.has(file))
     .filter((file) => !listed.has(file) || isEnvironment(folderOf(file.path)));
   const loose = files.filter((file) => !roots.has(file) && !listed.has(file));
-  const folders = [...roots.keys()].map(({ path }) => folderOf(path));
+  const folders = given.map(({ path }) => folderOf(path));
   const unlisted = loose.filter(
     ({ path, isFromFolder }) => isFromFolder && folders.some((folder) => isInside(path, folder)),
   );
   const scans = new Map<SourceFile, readonly Definition[]>();
   const tops = [...overlays, ...excluding(loose, unlisted)];
-  const units = (tops.length > 0 ? tops : [...roots.keys()].slice(0, 1)).map((file): Unit => {
+  const units = (tops.length > 0 ? tops : given.slice(0, 1)).map((file): Unit => {
     const reached = reachableFrom([file], (member) => included.get(member));
     const definitions = [...reached].flatMap((member) =>
       roots.has(member) ? [] : getOrCreate(scans, member, () => scanDefinitions(member)),

@@ -1,6 +1,6 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
-import { folderOf, isRelativePath, joinPath } from "#src/io/import/paths.ts";
+import { folderOf, isAbove, isRelativePath, joinPath } from "#src/io/import/paths.ts";
 import { ReadError } from "#src/io/import/read-error.ts";
 import { parseYaml } from "../workloads/parse-yaml.ts";
 import { ReadBudget } from "../workloads/read-budget.ts";
@@ -24,11 +24,10 @@ function unwrapLists(node: YamlNode): readonly YamlNode[] {
 }
 
 export function pathOf({ text = "", at }: YamlNode): string | undefined {
-  const path = joinPath(folderOf(at.file), text);
-  return isRelativePath(text) && path.split("/")[0] !== ".." ? path : undefined;
+  return isRelativePath(text) ? joinPath(folderOf(at.file), text) : undefined;
 }
 
-/** Finds files inside the imported folder, and parses each one once. */
+/** Finds the files that kustomizations refer to, and parses each one once. */
 export class ManifestFiles {
   readonly budget = new ReadBudget();
   readonly listing: { folders: string[]; missing: string[] } = { folders: [], missing: [] };
@@ -56,13 +55,15 @@ export class ManifestFiles {
   require(reference: YamlNode): SourceFile {
     const file = this.find(reference);
     if (file !== undefined) return file;
+    const path = pathOf(reference);
     const cause =
-      pathOf(reference) === undefined
-        ? "is outside the imported folder, so import the parent folder and select the overlay as its page (--page)"
+      path === undefined || isAbove(path)
+        ? "is outside the imported folder and couldn't be read, so check the path, import the parent folder"
         : "isn't among the imported files, so import the folder that has it";
     throw new ReadError(
       `This Kustomize path ${cause}, or import the output of "kubectl kustomize FOLDER".`,
       reference.at,
+      path,
     );
   }
 

@@ -11,7 +11,7 @@ import { findEnvironments } from "./find-environments.ts";
 import { isKustomization } from "./kustomization-file.ts";
 import { ManifestFiles } from "./manifest-files.ts";
 
-interface EnvironmentManifests extends Pick<ImportedGraph, "pages" | "listing"> {
+interface EnvironmentManifests extends Pick<ImportedGraph, "pages" | "listing" | "unreadSources"> {
   readonly nodes: readonly YamlNode[];
   readonly budget: ReadBudget;
   readonly warnings: ImportWarning[];
@@ -41,5 +41,16 @@ export function readEnvironment(input: ReadInput): EnvironmentManifests {
       message: `Skipped ${formatNameList(unlisted.map(({ path }) => path))}, which no kustomization lists.`,
     });
   const { budget, listing } = files;
-  return { nodes, budget, listing, warnings, ...(names.join() !== "." && { pages: { names, selected } }) };
+  // Secrets are often kept out of Git, and they deploy no workload.
+  const unreadSources = listing.missing.filter(
+    (path) => !/(?:secret|credential)s?(?:\.\w+)+$|(?:^|\/)secrets\//i.test(path),
+  );
+  return {
+    nodes,
+    budget,
+    listing,
+    unreadSources,
+    warnings,
+    ...(names.join() !== "." && { pages: { names, selected } }),
+  };
 }
