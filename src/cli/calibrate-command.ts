@@ -10,7 +10,8 @@ import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import { readBytes, withDesign } from "./read-design.ts";
 import { formatJson, type OutputFlags, type Print, printToStderr, STDIO_PATH } from "./standard-streams.ts";
-import { assertNoneExist, writeOutput } from "./write-output.ts";
+import { writeDesign } from "./write-design.ts";
+import { assertNoneExist } from "./write-output.ts";
 
 interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results" | "measurements">, OutputFlags {
   readonly out?: string;
@@ -50,7 +51,7 @@ export async function calibrateFile(
     const hint =
       out === undefined && report.changes.length > 0 ? ["", "To save the calibrated design, add --out FILE."] : [];
     const summary = [...formatCalibration(original, report), ...hint].join("\n");
-    if (out !== undefined) writeOutput(out, printDesignFile(design), force);
+    if (out !== undefined) writeDesign(file, out, printDesignFile(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
     else print(json ? formatJson(report) : summary);
     return exitCodeFor(check && !isFitted);

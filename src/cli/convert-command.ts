@@ -8,6 +8,7 @@ import { withDesign } from "./read-design.ts";
 import { writePdf } from "./render/pdf.ts";
 import { renderImage } from "./render-command.ts";
 import { printToStderr, STDIO_PATH } from "./standard-streams.ts";
+import { writeDesign } from "./write-design.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
 
 interface ConvertOptions extends ImportFlags {
@@ -32,13 +33,11 @@ export async function convert(
     throw new InvalidInputError([
       `--journey: can't write a sequence diagram as ${extension}; expected .mmd, .svg, or .png`,
     ]);
-  writeOutput(
-    output,
-    await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, (design) => {
-      const omissions = extension === ".txt" ? describeOmissions(design) : null;
-      if (omissions !== null) printToStderr(`${input}: ${omissions}`);
-      return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
-    }),
-    force,
-  );
+  const content = await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, (design) => {
+    const omissions = extension === ".txt" ? describeOmissions(design) : null;
+    if (omissions !== null) printToStderr(`${input}: ${omissions}`);
+    return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
+  });
+  if (extension === ".json" && typeof content === "string") writeDesign(input, output, content, force);
+  else writeOutput(output, content, force);
 }

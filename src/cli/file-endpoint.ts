@@ -3,6 +3,8 @@ import { accessSync, constants, existsSync, realpathSync, statSync } from "node:
 import type { IncomingMessage, RequestListener } from "node:http";
 import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { kindDirectory } from "#library/catalog.ts";
+import { keepComments } from "#src/core/design/file/keep-comments.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
 import { maxFileBytes } from "#src/io/import/size-limits.ts";
@@ -21,6 +23,9 @@ const hashOf = (content: Buffer | string): string => createHash("sha256").update
 /** Serves a `WatchedFile`. Each request reads the file by its path, so replacing the file doesn't end the watch. */
 export function createFileEndpoint(file: string, isText: boolean, token: string): RequestListener {
   const path = realpathSync(file);
+  /** Each save edits the last text that another program wrote, so that an undo puts every comment back in place. */
+  let authoredText = "";
+  let savedVersion: string | null = null;
 
   function read(): Buffer {
     // A checkout can replace the file with a link to another one.
@@ -50,9 +55,15 @@ export function createFileEndpoint(file: string, isText: boolean, token: string)
     if (hashOf(original) !== knownVersion) return [412, "The file changed on disk."];
     // An atomic write would replace a read-only file too.
     accessSync(path, constants.W_OK);
-    const bytes = encodeLike(original, String(body));
+    if (knownVersion !== savedVersion) {
+      authoredText = decodeLines(original);
+      savedVersion = null;
+    }
+    const text = isText ? String(body) : keepComments(authoredText, String(body), kindDirectory);
+    const bytes = encodeLike(original, text);
     writeOutput(path, bytes, true);
-    return [200, hashOf(bytes)];
+    savedVersion = hashOf(bytes);
+    return [200, savedVersion];
   }
 
   async function reply(request: IncomingMessage): Promise<Reply> {

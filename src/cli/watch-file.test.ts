@@ -127,3 +127,20 @@ test.each(["--rooms", "--origin=https://other.example"])("rejects %s, which is f
   const parsing = createProgram().parseAsync(["open", "--watch", flag], { from: "user" });
   await expect(parsing).rejects.toMatchObject({ code: "commander.conflictingOption" });
 });
+
+test("keeps a design file's comments and encoding, and restores its bytes after an undo", async () => {
+  const nodes = ["api", "mail"].map((id) => ({ id, kind: "service" }));
+  const print = (count: number): string =>
+    JSON.stringify({ format: "plimsoll", version: 1, nodes: nodes.slice(0, count) }, null, 2);
+  const original = `\ufeff${print(2)}\n`.replace('"mail",', '"mail", // SMTP').replaceAll("\n", "\r\n");
+  const { file, send } = await watch(createFile("shop.plimsoll.json", original));
+  async function save(count: number): Promise<string> {
+    const { version } = JSON.parse((await send("GET", { headers: { "plimsoll-version": "" } })).body);
+    await send("PUT", { body: print(count), headers: { "plimsoll-version": version } });
+    return contentOf(file);
+  }
+  expect(await save(1)).toContain("    }\r\n    // SMTP\r\n  ]");
+  expect(await save(2)).toBe(original);
+  fs.writeFileSync(file, original.replace("SMTP", "IMAP"));
+  expect(await save(1)).toContain("    }\r\n    // IMAP\r\n  ]");
+});

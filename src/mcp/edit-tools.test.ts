@@ -48,3 +48,12 @@ test("a design file's wording survives an edit, and stays out of responses", asy
   expect(JSON.parse(contentOf(file)).text).toEqual(text);
   for (const name of ["read_design", "compare_designs"]) expect(await callTool(name, { file })).not.toContain("legal");
 });
+
+test("edit_design and save_design keep a design file's comments", async () => {
+  const file = "commented.plimsoll.json";
+  const { design } = loadDesignArgument({ design: "web 100/s -> api x2" }, folder);
+  writeFileSync(join(folder, file), printDesignFile(design).replace('"nodes": [', "$& // From May"));
+  const response = await callTool("edit_design", { file, text: "api x8" });
+  await callTool("save_design", { file, replaces: /fingerprint: (\w+)/.exec(response)?.[1] });
+  expect(contentOf(file)).toMatch(/"nodes": \[ \/\/ From May\n.*"instances": 8/s);
+});

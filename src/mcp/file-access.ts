@@ -19,6 +19,7 @@ import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { errorCodeOf } from "#src/core/util/result.ts";
 import { maxFileBytes } from "#src/io/import/size-limits.ts";
+import { updateDesignFile } from "./update-design-file.ts";
 
 /** Services that the host program provides to the MCP tools. */
 export interface McpEnvironment extends Renderers {
@@ -190,13 +191,16 @@ export function writeWithBackup(
   return backup === undefined ? { lines: [] } : { backup, lines: [`Backup of the previous version: ${backup}`] };
 }
 
+/** @param printed the JSON of a design, which gets the file's comments, or else the exact bytes */
 export function writeDesignFile(
   target: FolderPath,
-  content: string | Buffer,
+  printed: string | Buffer,
   replaces: string | undefined,
   environment: McpEnvironment,
   check = checkWritable,
 ): Written & { readonly fingerprint: string } {
+  const isUpdate = typeof printed === "string" && check(target, replaces).exists;
+  const content = isUpdate ? updateDesignFile(readRegularFile(target), printed) : printed;
   const written = writeWithBackup(target, content, () => check(target, replaces), environment);
   const fingerprint = fingerprintOf(content);
   const lines = [`Saved ${target.name}. File fingerprint: ${fingerprint}`, ...written.lines];

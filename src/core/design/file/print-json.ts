@@ -58,7 +58,7 @@ function packNumbers(numbers: readonly number[], indent: string): string {
   return [...lines, indent + line].join("\n");
 }
 
-function printOnLine(value: JsonValue): string {
+export function printOnLine(value: JsonValue): string {
   if (!isObject(value)) return JSON.stringify(value);
   const items = entriesOf(value).map(
     ([key, item]) => `${key === null ? "" : `${JSON.stringify(key)}: `}${printOnLine(item)}`,

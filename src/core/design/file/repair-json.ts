@@ -9,6 +9,7 @@ function createRewrittenText(source: string) {
   let next = -1;
 
   function copy(from: number, to: number): void {
+    if (from === to) return;
     add(source.slice(from, to), from);
     next = to;
   }
@@ -52,10 +53,10 @@ type JsonExtension =
   | "invalid number formats"
   | "Python literals";
 
-interface RepairedJson {
+export interface RepairedJson {
   /** The repaired JSON. Ambiguous input is left unchanged for the parser to reject. */
   readonly text: string;
-  /** Maps an offset in `text` to its offset in the source. */
+  /** Maps an offset in `text` to its offset in the source. It's exact at both ends of a token. */
   readonly sourceOffset: (offset: number) => number;
   readonly extensions: readonly JsonExtension[];
 }
@@ -63,7 +64,7 @@ interface RepairedJson {
 const space = /[ \t\r\n]+/y;
 const unicodeSpace = /[\p{Zs}\p{Cf}\v\f\u0085\u2028\u2029]+/uy;
 const anySpace = /[\s\p{Z}\p{Cf}\u0085]+/uy;
-const comment = /\/\/[^\r\n]*|#[^\r\n]*|\/\*.*?(?:\*\/|$)/sy;
+export const commentPattern = /\/\/[^\r\n]*|#[^\r\n]*|\/\*.*?(?:\*\/|$)/sy;
 const word = /[\p{L}_$][\p{L}\p{N}_$-]*/uy;
 const number = /[-+−.\d][-+\w.]*/y;
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i;
@@ -101,8 +102,8 @@ export function repairJson(input: string): RepairedJson {
     out.copy(at, spaces);
     const unicodeSpaceEnd = endOf(unicodeSpace, spaces);
     if (unicodeSpaceEnd > spaces) replace(spaces, " ", "nonbreaking or invisible spaces");
-    const commentEnd = endOf(comment, unicodeSpaceEnd);
-    if (commentEnd > unicodeSpaceEnd) extensions.add("comments");
+    const commentEnd = endOf(commentPattern, unicodeSpaceEnd);
+    if (commentEnd > unicodeSpaceEnd) replace(unicodeSpaceEnd, " ", "comments");
     at = commentEnd > at ? commentEnd : writeToken(at);
   }
   return { text: out.toText(), sourceOffset: out.sourceOffset, extensions: [...extensions] };
@@ -120,7 +121,7 @@ export function repairJson(input: string): RepairedJson {
 
   function afterTrivia(from: number): number {
     for (let at = from; ; ) {
-      const next = endOf(comment, endOf(anySpace, at));
+      const next = endOf(commentPattern, endOf(anySpace, at));
       if (next === at) return at;
       at = next;
     }
@@ -213,7 +214,7 @@ export function repairJson(input: string): RepairedJson {
     const char = source.charAt(at);
     const ascii = fullWidth.get(char) ?? char;
     if (ascii === "," && /[}\]｝］]/.test(source.charAt(afterTrivia(at + 1)))) {
-      extensions.add("trailing commas");
+      replace(at, " ", "trailing commas");
       return at + 1;
     }
     if (ascii === char) out.copy(at, at + 1);
