@@ -55,13 +55,19 @@ export function typeInParentheses(
   const isDefinite = match?.by !== "id" && !namesContents && typeNoun.test(normalizeForSearch(baseName));
   const baseKind = isDefinite ? recognizeName(baseName).kind : null;
   if (baseKind !== null && catalog.get(baseKind)?.role !== catalog.get(kind)?.role) return null;
-  if (match === undefined) {
-    const preset = presetForName(qualifier, kind);
-    // A CDN's product doesn't say what it caches.
-    return { kind, preset: kind === "cdn" && preset !== null ? omit(omit(preset, "hitRatio"), "ttlMs") : preset };
-  }
+  if (match === undefined) return { kind, preset: settingsOfProduct(qualifier, kind) };
   // The cast is safe because the conformance tests check that presets are valid JSON.
   return { kind, preset: match.preset.settings as Settings, presetTitle: match.preset.title };
+}
+
+/** Leaves out the defaults that a product's name doesn't state, because the result counts as set by the user. */
+function settingsOfProduct(product: string, kind: string): Settings | null {
+  const preset = presetForName(product, kind);
+  if (preset === null) return null;
+  // A CDN's product doesn't say what it caches.
+  if (kind === "cdn") return omit(omit(preset, "hitRatio"), "ttlMs");
+  // A set partition count would limit the consumers.
+  return kind === "stream" ? omit(preset, "partitions") : preset;
 }
 
 export function namesProduct(name: string): boolean {
@@ -84,8 +90,8 @@ function variantOf(baseName: string, qualifier: string, namedKind: string | null
   if (kind === null || !namesProduct(baseName) || recognizeName(joined).kind !== kind) return null;
   if (findEntries(splitWords(qualifier)).length === 0 && findPresets(catalog.values(), qualifier).length > 0)
     return null;
-  const preset = presetForName(joined, kind);
-  if (!sameJson(preset, presetForName(baseName, kind))) return { kind, preset };
+  const preset = settingsOfProduct(joined, kind);
+  if (!sameJson(preset, settingsOfProduct(baseName, kind))) return { kind, preset };
   const normalize = (text: string): string => ` ${splitWords(text.toLowerCase()).map(singular).join(" ")} `;
   const titled = catalog.get(kind)?.presets.find(({ title }) => normalize(title).includes(normalize(joined)));
   if (titled !== undefined && !namesProduct(qualifier)) return { kind, preset: titled.settings as Settings };
@@ -126,6 +132,10 @@ export function suggestPresetId(text: string): string | null {
 }
 
 const storeNoun = /(?:^| )(?:db|database|cache|store|storage|index)$/;
+
+export function endsInTypeNoun(name: string): boolean {
+  return [typeNoun, storeNoun].some((noun) => noun.test(normalizeForSearch(name)));
+}
 
 /**
  * Joins the lines of an imported label into a name. If the first line is a complete name, the rest goes in parentheses,

@@ -1,6 +1,8 @@
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
-import { locateFacts, readLeadingFacts, splitName } from "./facts/split-name.ts";
+import { isClientName, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
+import { locateFacts, readLeadingFacts, splitName, subjectOf } from "./facts/split-name.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { mergeAmounts, readCountBefore } from "./read-amounts.ts";
@@ -26,6 +28,9 @@ interface ParseContext {
    * replicas".
    */
   readonly continuesAmounts: boolean;
+  /** The component before the comma or the closing bracket that the text follows. */
+  readonly previous?: ParsedNode | undefined;
+  readonly followsList?: boolean;
 }
 
 /** Matches a list marker, as in "- api", "* api", or "1. api". It isn't part of the name. */
@@ -76,6 +81,25 @@ function skipName(cursor: Cursor, context: ParseContext | null): readonly TextRa
   return pairs;
 }
 
+/** Returns true for the text after the comma in "users 5k/s, 90% reads overall", but not in "users 5k/s, 9/s admins". */
+function describesPrevious(text: string, { previous, continuesAmounts, followsList }: ParseContext): boolean {
+  if (previous === undefined) return false;
+  const hasRate = statesTraffic(previous);
+  const endsInAmounts = (hasRate || continuesAmounts) && previous.at.from === previous.span?.from;
+  if (!endsInAmounts && !followsList) return false;
+  const { amounts, rest, leftovers } = scanAmounts(text, { subject: previous.name, followsName: true, hasRate }, true);
+  if (rest > 0 || (!followsList && (amounts.instances ?? amounts.facts) !== undefined)) return false;
+  const words = leftovers.map(({ from, to }) => text.slice(from, to)).join(" ");
+  if (words === "") return amounts.readFraction !== undefined;
+  return !/[^su]s$|\)$/i.test(words) && recognizeName(words).kind === null;
+}
+
+/** Returns true for a number after a client's name that has no known unit, as in "users 5k" and "users 5k rsp". */
+function isMeantAsRate(text: string, nameFrom: number, at: TextRange): boolean {
+  const isBare = /^[<>≤≥=]?\s?[\d.,]+\s?[km]?(?:\s?(?:req\w*|[rq]\w\w))?$/i.test(text.slice(at.from, at.to));
+  return isBare && isClientName(text.slice(nameFrom, at.from).replace("(", "").trim());
+}
+
 /**
  * Consumes the component at the cursor. Returns null if there's none.
  * @param context null in a name field, where operators and verbs are part of the name
@@ -96,15 +120,21 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   const rawText = isSentence ? text.slice(from, cursor.offset).replace(/\.\s?$/, "") : text.slice(from, cursor.offset);
   if (inQuotes === null && decodeLineBreaks(rawText).trim() === "") return null;
 
-  const followsName = inQuotes !== null || (context?.continuesAmounts ?? true);
-  const { rest, typeText, ...split } = splitName(rawText, from, pairs, followsName, inQuotes);
+  const isContinued = inQuotes === null && context !== null && describesPrevious(rawText, context);
+  const { rest, typeText, nameEnd, ...split } = splitName(rawText, from, pairs, {
+    subject: inQuotes ?? subjectOf(rawText),
+    followsName: inQuotes !== null || context === null || isContinued || context.continuesAmounts,
+    hasRate: isContinued && statesTraffic(context.previous ?? {}),
+    isNamed: inQuotes !== null || isContinued,
+  });
   const skipped = isSentence && inQuotes === null ? (article.exec(rawText.slice(0, rest))?.[0].length ?? 0) : 0;
   const before =
     inQuotes === null ? readCountBefore(rawText.slice(skipped, rest), "scheduledPerSecond" in split.amounts) : null;
   const afterCount = skipped + (before?.length ?? 0);
   const leading = readLeadingFacts(inQuotes === null ? rawText.slice(afterCount, rest) : "", true);
   const nameFrom = afterCount + leading.length;
-  const typed = decodeLineBreaks(rawText.slice(nameFrom, rest)).replace(/\s+/g, " ").trim();
+  const words = joinNonEmpty([rawText.slice(nameFrom, rest), nameEnd], " ");
+  const typed = decodeLineBreaks(words).replace(/\s+/g, " ").trim();
   const plain = context === null ? typed : withoutMarkup(typed);
   const at = { from: inQuotes === null ? from + nameFrom : start, to: from + rest };
   const count = before === null ? {} : { instances: before.instances };
@@ -122,7 +152,9 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
       ...amounts,
     },
     amounts,
-    warnings: [...unknown, ...split.warnings],
+    warnings: [...unknown, ...split.warnings].map((warning) =>
+      !statesTraffic(amounts) && isMeantAsRate(text, start, warning.at) ? { ...warning, losesRate: true } : warning,
+    ),
   };
 }
 

@@ -5,6 +5,7 @@ import { assertNever } from "#src/core/util/assert-never.ts";
 import { definedFields, hasKeys, indexById, nonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
+import { readColonAmounts } from "./facts/colon-amounts.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
 import { takeExactHeader, takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
@@ -183,6 +184,8 @@ class TextSyntaxParser {
       listEnd: this.#listEnds.at(-1),
       isSentence: this.#isSentence,
       continuesAmounts: follows && hasLayout,
+      previous: follows ? previous : undefined,
+      followsList: this.#closedListSize > 0,
     });
     if (read === null) return;
     const { component, amounts, warnings } = read;
@@ -364,9 +367,10 @@ class TextSyntaxParser {
     const { at, text, amounts } = label;
     if (text === "") return;
     const isOnConnection = chain.hasArrow || /[<←]/.test(cursor.text.charAt(cursor.offset));
-    const isAboutTarget = amounts?.hitRatio !== undefined || (amounts?.facts && !amounts.rates && !label.end.flow);
-    if (amounts !== null && this.#adjacentNode !== undefined && (!isOnConnection || isAboutTarget)) {
-      this.#addAmounts(amounts, at);
+    const own = readColonAmounts(cursor.text, label, this.#nodes[this.#adjacentNode ?? -1], isOnConnection);
+    this.#warnings.push(...own.warnings);
+    if (own.amounts !== null) {
+      this.#addAmounts(own.amounts, at);
       return;
     }
     if (amounts?.rates !== undefined) {

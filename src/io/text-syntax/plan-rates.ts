@@ -67,8 +67,9 @@ export function planRates(
 ): void {
   const { at, readFraction } = component;
   const note = (text: string): void => warn({ at, text, isNote: true });
-  if (readFraction !== undefined && !component.rates?.[0]?.isTotal)
-    warn({ at, text: "This percentage is ignored. Write it after a total rate, as in “1k/s 90% reads”." });
+  const isRestated = component.rates?.every(({ operation }) => readFraction === (operation === "read" ? 1 : 0));
+  if (readFraction !== undefined && !component.rates?.[0]?.isTotal && !isRestated)
+    warn({ at, text: "This read and write mix is ignored. Write it after a total rate, as in “1k/s 90% reads”." });
   const rates = withoutAverage(component.rates ?? [], note)
     .filter((rate) => addsToBlocks(rate, node, blocks, note))
     .flatMap((rate) => splitRate(rate, readFraction));

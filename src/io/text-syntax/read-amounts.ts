@@ -1,6 +1,6 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
-import { factSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";
+import { factSuffixes, operationSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";
 import {
   count,
   duration,
@@ -62,10 +62,13 @@ const writtenItems = "(?:message|msg|event|job|order|upload|span|sample|record|l
 const operation = "(reads?|writes?)";
 const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:(\s(?:at\s)?peak)|\s(?:avg|(?:on\s)?average))?`;
 
+/** In "5k/s growing to 20k/s", the second rate doesn't add to the first. */
+const otherLevel = /\d.*(?:\/\w+|ps)\s(?:.*\s)?(?:to|or|was|(?:burst|spike)s?(?:\sof)?)$/i;
+
 function readRate(groups: readonly (string | undefined)[], verb: string | undefined, before: string): Amounts | null {
   const [digits = "", multiple = "", noun = verb, per = "s", perMinute, peak] = groups;
   const perSecond = amountOf(`${digits}${multiple}/${perMinute === undefined ? per : "min"}`, "/s");
-  if (perSecond === null || otherMeasure.test(before)) return null;
+  if (perSecond === null || otherMeasure.test(before) || otherLevel.test(before)) return null;
   const isMean = /^(?:d|w|mo|y)/i.test(per) && !peak;
   const isWrite = !/^read/i.test(verb ?? noun ?? "read");
   return {
@@ -173,23 +176,27 @@ const nodeSuffixes = [
   mixSuffix,
   ...unlabeledFactSuffixes,
 ];
+const senderSuffixes = [...operationSuffixes, ...nodeSuffixes];
 
 /**
  * Parses amounts from the end of the text. `rest` is the number of characters before them.
  * @param followsName true if the name is elsewhere, as for text in parentheses, so that a leading "8 shards" is an
  * amount
  * @param subject the component's name, which decides whether a word such as "java" is a fact
+ * @param hasRate true if the component sends traffic, so that "read only" describes it
  */
 export function readAmounts(
   text: string,
   followsName = false,
   subject = "",
+  hasRate = false,
 ): { readonly amounts: Amounts; readonly rest: number } {
   // Fast path for one-word names.
   if (!followsName && !/\d|\S\s+\S|^(?:multi|single)/i.test(text)) return { amounts: {}, rest: text.trimEnd().length };
   // The slash in "4 vCPU/16 GB" separates two facts.
   const separated = text.replace(/\/(?<=(?:cpus?|cores?|[gm]i?b|ram|cus?|\sin|input|tokens)\s?\/)(?=\s?\d)/gi, " ");
-  const { values, rest } = readSuffixes(separated, nodeSuffixes, followsName ? "with" : "", subject);
+  const known = hasRate ? senderSuffixes : nodeSuffixes;
+  const { values, rest } = readSuffixes(separated, known, followsName ? "with" : "", subject);
   const amounts = values.reduce(mergeAmounts, {});
   // In "front desk 120 clinics 30/min each", "each" makes any noun a count.
   const isEach = amounts.instances === undefined && isRatePerUnit(values[0]?.facts?.[0]);

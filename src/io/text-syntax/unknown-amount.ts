@@ -47,15 +47,40 @@ export function findQuantity(text: string): string | undefined {
   return quantity.exec(text)?.[0];
 }
 
-/** Warns about the first number in a name that resembles an amount. `offset` is the name's position in the text. */
+const ratePeriod = "(?:s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|d|days?|weeks?|mo|months?|years?)";
+const perPeriod = String.raw`(?:\s?\/\s?|\s(?:per|an?)\s)(?:\d{1,4}\s?)?${ratePeriod}`;
+const notSize = String.raw`(?!${digits}\s?(?:%|[kmgtp]i?b|bytes|(?:h|hours?|days?|usd|dollars)\b))`;
+const rateStart = String.raw`(?<![^\s(,~=:<>≈≤≥@+[-])${notSize}`;
+
+/** Matches a request rate, even with a malformed number or an unknown unit: "5kk/s", "9 widgets a day", "5k/sek". */
+const anyRate = new RegExp(
+  [
+    String.raw`${rateStart}\d[^\s/()]{0,24}(?:\s\p{L}{1,20}){0,3}?(?:${perPeriod}|\s?[rq]p[smh]|\s?(?<!ht|[fm])tp[sm])(?![\p{L}\d])`,
+    String.raw`${rateStart}${digits}\s?[km]?(?:\s?req\p{L}{0,5})?(?:\/|\sper\s)(?:\p{L}{1,12}|$)`,
+  ].join("|"),
+  "iu",
+);
+
+/** Marks a warning about ignored text if that text has a rate. */
+export function markLostRate(warning: ParseWarning, ignored: string): ParseWarning {
+  return anyRate.test(ignored) ? { ...warning, losesRate: true } : warning;
+}
+
+/**
+ * Warns about a rate in a name, or else about the first number that resembles an amount. `offset` is the name's position
+ * in the text.
+ */
 export function findUnknownAmount(name: string, offset: number, effect?: string): readonly ParseWarning[] {
-  const found = /\d/.test(name) ? measure.exec(name.trimEnd()) : null;
+  const found = /\d/.test(name) ? (anyRate.exec(name.trimEnd()) ?? measure.exec(name.trimEnd())) : null;
   return found === null ? [] : [unknownValue(found[0], offset + found.index, effect)];
 }
 
 export function unknownValue(value: string, from: number, effect = "it's ignored"): ParseWarning {
-  const text = `“${value}” isn't a recognized value, so ${effect}. If it belongs in the name, put the name in quotes.`;
-  return { at: { from, to: from + value.length }, text };
+  const advice = anyRate.test(value)
+    ? "Write traffic as in “users 500/s”, and capacity as in “api 500/s each”."
+    : "If it belongs in the name, put the name in quotes.";
+  const text = `“${value}” isn't a recognized value, so ${effect}. ${advice}`;
+  return markLostRate({ at: { from, to: from + value.length }, text }, value);
 }
 
 /** Reads "api with 9 widgets" as the existing API and an ignored value, so that it doesn't add a second component. */
@@ -68,8 +93,8 @@ export function withExistingNames(parsed: ParsedText, index: NodeNameIndex): Par
       .replace(/\s(?:with|has|at)\s.*/i, "")
       .trim();
     if (name === "" || index.findAnywhere(node.name) || !index.findAnywhere(name)) return node;
-    const { text } = unknownValue(node.name.slice(name.length).trim(), 0);
-    warnings = [...warnings.filter(({ at }) => at.from < node.at.from || at.to > node.at.to), { at: node.at, text }];
+    const ignored = { ...unknownValue(node.name.slice(name.length).trim(), 0), at: node.at };
+    warnings = [...warnings.filter(({ at }) => at.from < node.at.from || at.to > node.at.to), ignored];
     return { ...node, name };
   });
   return { ...parsed, nodes, warnings };

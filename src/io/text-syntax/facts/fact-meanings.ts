@@ -10,6 +10,7 @@ import { presetForName, presetForNode } from "#src/core/inference/names/preset-f
 import { ascending, hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange, Warn } from "../parsed-text.ts";
+import { markLostRate } from "../unknown-amount.ts";
 import { readPair } from "./setting-pairs.ts";
 
 /** The component that a fact describes. */
@@ -162,7 +163,7 @@ export function interpretFacts(
     const at = fact.at ?? amounts.at;
     const read = readPair(fact, kind.form, `The ${kind.title} type`, at);
     if (read.ok) typed.push({ ...fact, at, values: read.value });
-    else warn(read.problem);
+    else warn(markLostRate(read.problem, fact.text));
   }
   Object.assign(settings, ...typed.map(({ values }) => values));
   const pairs = typed.splice(0);
@@ -212,8 +213,10 @@ export function interpretFacts(
     const typo = String(values["unknownMachine"] ?? "");
     const machine = typo && suggestMachine(typo);
     const fix = machine && { quickFix: { label: `${machine}?`, at, replacement: text.replace(typo, machine) } };
-    if (reason) warn({ at, text: `${subject}“${text}” is ignored because ${reason}.`, ...fix });
-    return !reason;
+    if (!reason) return true;
+    const warning = { at, text: `${subject}“${text}” is ignored because ${reason}.`, ...fix };
+    warn(kind.role === "source" ? markLostRate(warning, text) : warning);
+    return false;
   });
 }
 

@@ -156,6 +156,13 @@ const words: readonly (readonly [phrase: string, values: Settings, setting?: str
   ["x86(?:[_-]64)?|amd64", { architecture: "x86" }],
 ];
 
+/** These describe a component's traffic. Without a rate, they're part of a name, as in "postgres (read only)". */
+export const operationSuffixes: readonly Suffix<Amounts>[] = ["read", "write"].map((operation) =>
+  suffix(String.raw`${operation}s?[\s-]?only|(?:all|only)\s${operation}s`, (_, before) =>
+    before === "" ? null : { readFraction: operation === "read" ? 1 : 0 },
+  ),
+);
+
 const runtimes = {
   nodejs: "node(?:\\.?js)?|javascript|typescript",
   python: "python",

@@ -55,6 +55,7 @@ export function planVolumes(draft: Draft, warn: Warn): void {
       warn({
         at,
         text: "This data volume is ignored because no traffic carries it. Add a rate, as in “users 100M/month”.",
+        losesRate: true,
       });
       continue;
     }

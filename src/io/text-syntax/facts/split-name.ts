@@ -1,14 +1,16 @@
 import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { findKindByName, recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { namesModel, namesProduct } from "../name-qualifiers.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
+import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
 import { mergeAmounts, readAmounts } from "../read-amounts.ts";
 import { wordEnds } from "../read-suffixes.ts";
-import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
+import { findUnknownAmount, startsWithUnit, unknownValue } from "../unknown-amount.ts";
 import { designFields } from "./design-facts.ts";
 import { isRuntime } from "./fact-phrases.ts";
+import { type AmountContext, isClientName, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
 import { findField } from "./setting-pairs.ts";
 
 type TypeText = NonNullable<ParsedNode["typeText"]>;
@@ -18,13 +20,20 @@ interface SplitName {
   readonly rest: number;
   readonly amounts: Amounts;
   readonly typeText?: TypeText | undefined;
+  /** The name's last word, if it follows an amount, as in "orders x4 service". */
+  readonly nameEnd?: string | undefined;
   readonly warnings: readonly ParseWarning[];
+}
+
+interface NameContext extends AmountContext {
+  /** True if the name precedes the text, in quotes or before a comma. */
+  readonly isNamed: boolean;
 }
 
 const maxParentheses = 4;
 
 /** Returns the words before the first phrase that can be a fact. */
-function subjectOf(text: string): string {
+export function subjectOf(text: string): string {
   return (
     text
       .slice(0, 200)
@@ -34,49 +43,70 @@ function subjectOf(text: string): string {
 }
 
 /**
- * Removes the amounts and parentheses that follow a name. Parentheses that other words follow are part of the name.
+ * Removes the amounts and parentheses that follow a name, and warns about the unknown words among them.
  * @param offset the position of `text` in the source, which `pairs` refers to
  */
-export function splitName(
-  text: string,
-  offset: number,
-  pairs: readonly TextRange[],
-  followsName: boolean,
-  quoted: string | null,
-): SplitName {
-  const subject = quoted ?? subjectOf(text);
-  let split = readTrailingAmounts(text, followsName, offset, subject);
-  for (const { from, to } of pairs.slice(-maxParentheses).reverse()) {
-    const inside = decodeLineBreaks(text.slice(from + 1 - offset, Math.min(to - offset, split.rest)));
-    if (split.typeText !== undefined || inside.trim() === "" || offset + split.rest > to + 1) break;
-    const inner = readParentheses(inside, from + 1, subject);
-    const outer = readTrailingAmounts(text.slice(0, from - offset), followsName, offset, subject);
-    split = {
-      rest: outer.rest,
-      typeText: inner.typeText,
-      amounts: [inner.amounts, split.amounts].reduce(mergeAmounts, outer.amounts),
-      warnings: [...outer.warnings, ...inner.warnings, ...split.warnings],
-    };
-  }
-  return split;
+export function splitName(text: string, offset: number, pairs: readonly TextRange[], context: NameContext): SplitName {
+  const split = splitAtAmounts(text, offset, pairs, context);
+  const mayHaveMix = !context.hasRate && statesTraffic(split.amounts) && /read|write/i.test(text);
+  return mayHaveMix ? splitAtAmounts(text, offset, pairs, { ...context, hasRate: true }) : split;
 }
 
-/** Reads past unknown text, so that "8 racks" in "api x4 8 racks" doesn't make "x4" part of the name. */
-function readTrailingAmounts(text: string, followsName: boolean, offset: number, subject: string): SplitName {
-  const last = readAmounts(text, followsName, subject);
-  const name = text.slice(0, last.rest);
-  for (const end of /\d|-az\b/i.test(name) ? wordEnds(name) : []) {
-    const [head, tail] = [name.slice(0, end), name.slice(end, end + 200)];
-    if (name.includes(")", end)) break;
-    const { amounts, rest } = readAmounts(head, followsName, subject);
-    const unknown = findUnknownAmount(tail, offset + end);
-    const followsFacts = amounts.facts !== undefined || /\d.*\)$/.test(head);
-    if (rest === 0 || !(followsFacts || (unknown.length > 0 && rest < end))) continue;
-    const warnings = unknown.length > 0 ? unknown : [unknownValue(tail.trimStart(), offset + end + 1)];
-    if (rest < end || unknown.length > 0 || /^\s(?:with|on)\s/i.test(tail))
-      return { amounts: mergeAmounts(amounts, last.amounts), rest, warnings };
+/** Parentheses that other words follow are part of the name, unless that would hide an amount. */
+function splitAtAmounts(text: string, offset: number, pairs: readonly TextRange[], context: NameContext): SplitName {
+  const lastPairs = pairs.slice(-maxParentheses);
+  const readUpTo = (end: number): SplitName => {
+    const isNamed = context.isNamed && !text.slice(0, end).includes("(");
+    return readTrailingAmounts(text.slice(0, end), offset, { ...context, isNamed });
+  };
+  let split = readUpTo(text.length);
+  let accepted = split;
+  for (const { from, to } of lastPairs.reverse()) {
+    const inside = decodeLineBreaks(text.slice(from + 1 - offset, Math.min(to - offset, split.rest)));
+    if (inside.trim() === "") break;
+    const words = text.slice(to + 1 - offset, split.rest).trimStart();
+    const isLast = accepted === split && words === "" && split.typeText === undefined;
+    const hasValue = findUnknownAmount(text.slice(0, split.rest), 0).length > 0;
+    if (!isLast && !hasValue && !(/\d/.test(inside) && /^(?:with|on)\s/i.test(words))) break;
+    const inner = readParentheses(inside, from + 1, context);
+    const outer = readUpTo(from - offset);
+    const amounts = mergeAmounts(outer.amounts, inner.amounts);
+    const leftovers = words === "" ? [] : [{ from: split.rest - words.length, to: split.rest }];
+    const secondType = inner.typeText && split.typeText;
+    const isNameEnd = endsName(text.slice(0, outer.rest), words);
+    split = {
+      rest: outer.rest,
+      typeText: inner.typeText ?? split.typeText,
+      nameEnd: isNameEnd ? words : outer.nameEnd,
+      amounts: mergeAmounts(amounts, split.amounts),
+      warnings: [
+        ...outer.warnings,
+        ...inner.warnings,
+        ...(isNameEnd ? [] : warnAboutLeftovers({ amounts, leftovers }, text, offset)),
+        ...(secondType ? [unknownValue(secondType.text, secondType.at.from)] : []),
+        ...split.warnings,
+      ],
+    };
+    if (isLast || (hasKeys(amounts) && (outer.rest > 0 || context.isNamed))) accepted = split;
   }
-  return { ...last, warnings: [] };
+  return accepted;
+}
+
+function readTrailingAmounts(text: string, offset: number, context: NameContext): SplitName {
+  const { amounts, rest, leftovers } = scanAmounts(text, context, context.isNamed);
+  const [first, ...others] = leftovers;
+  const words = first === undefined ? "" : text.slice(first.from, first.to);
+  const nameEnd = !context.isNamed && endsName(text.slice(0, rest), words) ? words : undefined;
+  const warnings = warnAboutLeftovers({ amounts, leftovers: nameEnd ? others : leftovers }, text, offset);
+  return { amounts, rest, nameEnd, warnings };
+}
+
+/** Returns true if a word is the noun that a name lacks, as in "mobile 5k/s users". */
+function endsName(name: string, word: string): boolean {
+  if (!/^\p{L}+$/u.test(word) || !/^[^(]+$/.test(name) || endsInTypeNoun(name) || namesProduct(name)) return false;
+  // In "resizer x4 workers", the plural is what the amount counts.
+  if (/s$/i.test(word)) return isClientName(word) && !/s$/i.test(name);
+  return endsInTypeNoun(word) && !isClientName(name);
 }
 
 /** Matches an item of a list. Its commas are in quotes, in JSON, or in a number. */
@@ -86,7 +116,8 @@ const fieldItem = /^(?:product name|monthly cost|ranges\.\w+): |^[a-z ]{1,40} tr
 
 const isPreset = (text: string): boolean => findPresets(catalog.values(), text).length > 0;
 
-function readParentheses(inside: string, offset: number, name: string): Omit<SplitName, "rest"> {
+function readParentheses(inside: string, offset: number, context: AmountContext): Omit<SplitName, "rest"> {
+  const { subject: name, hasRate } = context;
   const others: TypeText[] = [];
   const warnings: ParseWarning[] = [];
   let amounts: Amounts = {};
@@ -94,10 +125,26 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
   // The numbers in a title such as "Sliding log, 1 second" aren't amounts.
   const isTitle = isPreset(inside.trim());
   for (const { 0: match, index } of inside.matchAll(isTitle ? /\S.*/gs : listItem)) {
-    const item = match.trimEnd();
-    const fact = readItem(item, subject);
+    const { item, unknown: extra } = isTitle
+      ? { item: match.trimEnd(), unknown: "" }
+      : splitPair(match.trimEnd(), subject);
+    if (extra !== "") warnings.push(unknownValue(extra, offset + index + match.lastIndexOf(extra)));
+    const fact = readItem(item, subject, hasRate);
     if (fact !== null) {
       amounts = mergeAmounts(amounts, fact);
+      continue;
+    }
+    const scanned = isTitle ? null : scanAmounts(item, { subject, hasRate, followsName: true }, true);
+    const [leftover] = scanned?.rest === 0 ? scanned.leftovers : [];
+    if (scanned && leftover) {
+      const text = item.slice(leftover.from, leftover.to);
+      const isType = namesModel(name, text) || (others.length === 0 && namesType(text, scanned.amounts));
+      const at = { from: offset + index + leftover.from, to: offset + index + leftover.to };
+      const leftovers = scanned.leftovers.slice(isType ? 1 : 0);
+      if (isType) others.push({ at, text });
+      if (isType && recognizeName(text).kind !== null) subject = text;
+      amounts = mergeAmounts(amounts, scanned.amounts);
+      warnings.push(...warnAboutLeftovers({ ...scanned, leftovers }, item, offset + index));
       continue;
     }
     if (recognizeName(subject).kind === null || recognizeName(subjectOf(item)).kind !== null) subject = subjectOf(item);
@@ -105,7 +152,7 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
     const [text, from] = [item.slice(leading.length), offset + index + leading.length];
     const read = isTitle
       ? { amounts: {}, rest: text.length, warnings: [] }
-      : readTrailingAmounts(text, false, from, subject);
+      : readTrailingAmounts(text, from, { subject, hasRate, followsName: false, isNamed: true });
     amounts = [leading.amounts, read.amounts].reduce(mergeAmounts, amounts);
     const words = text.slice(0, read.rest);
     const unknown = isTitle || namesModel(name, words) ? [] : findUnknownAmount(words, from);
@@ -123,24 +170,48 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
   return { amounts, typeText, warnings };
 }
 
+/** Separates the unknown words from a known amount, as in "instances: 4 minimum". */
+function splitPair(item: string, subject: string): { readonly item: string; readonly unknown: string } {
+  const isAmount = (text: string): boolean => {
+    const amounts = readItem(text, subject, false);
+    return amounts !== null && amounts.facts?.[0]?.isPair !== true;
+  };
+  const hasWords = /^\d.*\s\p{L}/u.test(pair.exec(item)?.[2] ?? "") && !isAmount(item);
+  const end = hasWords ? wordEnds(item).find((each) => isAmount(item.slice(0, each))) : undefined;
+  const unknown = item.slice(end ?? item.length).trim();
+  // A setting's reader knows more units, as in "timeout: 1 h 30 min".
+  const isUnit = /\d|^thousand/i.test(unknown) || startsWithUnit(unknown);
+  return isUnit ? { item, unknown: "" } : { item: item.slice(0, end), unknown };
+}
+
+/** Returns true for the words after the amount in "(3 nodes cassandra)", but not in "(5k/s search)". */
+function namesType(words: string, amounts: Amounts): boolean {
+  if (statesTraffic(amounts) || findKindByName(words) === null) return false;
+  return (
+    amounts.facts !== undefined || kindsByTitle.has(words.toLowerCase()) || namesProduct(words.split(" ")[0] ?? "")
+  );
+}
+
 /** Returns null unless the whole item consists of amounts, or is "key: value". */
-function readItem(item: string, subject: string): Amounts | null {
+function readItem(item: string, subject: string, hasRate: boolean): Amounts | null {
   const [, key, value = ""] = pair.exec(item) ?? [];
   if (fieldItem.test(item)) return { facts: [{ text: item, key: key ?? item, value, isPair: true, isField: true }] };
   if (key && /^design$/i.test(subject) && findField(designFields, key))
     return { facts: [{ text: item, key, value, isPair: true }] };
   // "workers: 8" means "8 workers".
   for (const text of key === undefined ? [item] : [item, /^(?:true|yes)$/i.test(value) ? key : `${value} ${key}`]) {
-    const { amounts, rest } = readAmounts(text.replace(/\s+/g, " "), true, subject);
+    const { amounts, rest } = readAmounts(text.replace(/\s+/g, " "), true, subject, hasRate);
     if (rest === 0) return amounts;
   }
+  const traffic = /^(?:(?:request )?rate|traffic|load)$/i.test(key ?? "") ? readAmounts(value, true) : null;
+  if (traffic?.rest === 0 && traffic.amounts.rates && isClientName(subject)) return traffic.amounts;
   // In "redis:7", the number is an image tag.
   if (key === undefined || isPreset(item) || (/:\d/.test(item) && recognizeName(key).kind !== null)) return null;
   return { facts: [{ text: item, key, value, isPair: true }] };
 }
 
 /**
- * Reads the facts before a name, as in "multi-AZ postgres" and "16 GB redis".
+ * Reads the facts before a name, as in "multi-AZ postgres", "16 GB redis", and "5k/s users".
  * @param readsPercentage true to also read "2% alerts queue"
  */
 export function readLeadingFacts(
@@ -150,10 +221,12 @@ export function readLeadingFacts(
   const [first = ""] = name.split(" ", 1);
   // A runtime stays in the name, where it tells "java lambda" from "python lambda".
   if (isRuntime(first)) return { amounts: readAmounts(first, true, name).amounts, length: 0 };
-  for (const end of /^(?:\S*\d|multi-?az|single-?az)/i.test(name) ? wordEnds(name) : []) {
+  for (const end of /^(?:(?:(?:reads|writes|peak)\s)?\S*\d|multi-?az|single-?az)/i.test(name) ? wordEnds(name) : []) {
     const [head, tail] = [name.slice(0, end), name.slice(end).trimStart()];
     // A leading "L4" or "T4" is part of the name.
-    const { amounts, rest } = readAmounts(head, /^\d/.test(head), tail);
+    const { amounts, rest } = readAmounts(head, /^\d/.test(head), tail, true);
+    if (rest === 0 && startsName(amounts, head, tail))
+      return { amounts, length: name.length - tail.replace(/^(?:from|of)\s+/i, "").length };
     const isFact = rest === 0 && amounts.facts !== undefined && !amounts.facts.some(({ key }) => key === "workers");
     const isPercentage = readsPercentage && rest === 0 && amounts.percentage !== undefined && !/^of\s/i.test(tail);
     // In "30 GB heap", the size is not a component's.
@@ -162,6 +235,15 @@ export function readLeadingFacts(
       return { amounts, length: name.length - tail.length };
   }
   return { amounts: {}, length: 0 };
+}
+
+/** Returns true for a leading amount that can't be part of the name, unlike those in "5 min rollup" and "x86 builder". */
+function startsName(amounts: Amounts, phrase: string, name: string): boolean {
+  if (!/^(?!per\s)\p{L}/iu.test(name)) return false;
+  // In "100 rps limiter", the rate isn't traffic.
+  if (amounts.rates !== undefined) return !/\b(?:limit|throttl|quota)/i.test(name);
+  if (/^[x×](?!(?:11|64|86|26[45]|509)\b)\d/.test(phrase)) return true;
+  return (amounts.hitRatio ?? amounts.shards ?? amounts.partitions) !== undefined && namesProduct(name);
 }
 
 /** Gives each fact its range in the source, for warnings. */

@@ -1,0 +1,46 @@
+import { hasKeys } from "#src/core/util/collections.ts";
+import type { Amounts, ParsedNode, ParseWarning } from "../parsed-text.ts";
+import type { ParsedLabel } from "../read-label.ts";
+import { findUnknownAmount } from "../unknown-amount.ts";
+import { isClientName, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
+
+interface ColonAmounts {
+  /** Null if the text is a note or a label. */
+  readonly amounts: Amounts | null;
+  readonly warnings: readonly ParseWarning[];
+}
+
+/** With more unknown words, the text is a note, as in "postgres: 2 TB by the end of next year". */
+const maxUnknownWords = 3;
+
+/** Reads the amounts after a colon that describe the component, as in "users: 5k/s sustained". */
+export function readColonAmounts(
+  source: string,
+  { at, end, amounts: whole }: ParsedLabel,
+  node: ParsedNode | undefined,
+  isOnConnection: boolean,
+): ColonAmounts {
+  const text = source.slice(at.from, at.to);
+  const none = { amounts: null, warnings: [] };
+  if (node === undefined) return none;
+  if (whole !== null) {
+    const isAboutTarget = whole.hitRatio !== undefined || (whole.facts && !whole.rates && !end.flow);
+    return !isOnConnection || isAboutTarget ? { amounts: whole, warnings: [] } : none;
+  }
+  if (/^["“]|\\/.test(text) || (isOnConnection && !text.includes("%"))) return none;
+  const scan = (hasRate: boolean) => scanAmounts(text, { subject: node.name, followsName: true, hasRate }, true);
+  const { amounts, rest, leftovers: after } = scan([node, scan(false).amounts].some(statesTraffic));
+  const leftovers = rest === 0 ? after : [{ from: 0, to: rest }, ...after];
+  const read = { amounts, warnings: warnAboutLeftovers({ amounts, leftovers }, text, at.from) };
+  const unknownWords = leftovers.flatMap(({ from, to }) => text.slice(from, to).split(/\s+/));
+  const isMostlyAmounts = hasKeys(amounts) && rest === 0 && unknownWords.length <= maxUnknownWords;
+  if (isOnConnection) return isMostlyAmounts && amounts.hitRatio !== undefined && /hit/i.test(text) ? read : none;
+
+  const startsChain = /^[ \t]*[-–—~=→⇢]/.test(source.slice(at.to, at.to + 16));
+  const needsRate = !statesTraffic(node) && (startsChain || isClientName(node.name));
+  if (statesTraffic(amounts) && needsRate) return read;
+  // A second rate, as in "users 1k/s: 5k/s next year", is a note.
+  if (isMostlyAmounts && !(statesTraffic(amounts) && statesTraffic(node))) return read;
+  const unknown = needsRate ? findUnknownAmount(text, at.from, "it's only a note") : [];
+  return { amounts: null, warnings: unknown.filter(({ losesRate }) => losesRate) };
+}
