@@ -8,19 +8,25 @@ import { recordName } from "#src/core/design/names.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { descending, getOrCreate, unique } from "#src/core/util/collections.ts";
 
-/** Returns the products that a component runs, best match first. A product in its name overrides the stored one. */
+/**
+ * Returns the products that a component runs, best match first. A product in its name overrides the stored one, unless
+ * only the stored one fits its type.
+ */
 export function productsOf(node: DesignNode, kind: ComponentKind): readonly string[] {
   const named = productsInName(recordName(node), kind);
-  if (named.length > 0 || node.product === undefined) return named;
+  if (node.product === undefined) return named;
+  const fits = (product: string): boolean => productsOfKind(kind).includes(product);
+  if (named.length > 0) return named.some(fits) || !fits(node.product) ? named : [node.product];
   // A guessed type can change with any keystroke of a rename, so hide a product that no longer fits instead of
   // clearing it.
-  return isGuessed(node, "kind") && !productsOfKind(kind).includes(node.product) ? [] : [node.product];
+  return isGuessed(node, "kind") && !fits(node.product) ? [] : [node.product];
 }
 
 /** Returns a component's product if its name doesn't already show it. */
 export function unnamedProductOf(node: DesignNode, kind: ComponentKind): string | undefined {
-  if (node.product === undefined || productsInName(recordName(node), kind).length > 0) return undefined;
-  return productsOf(node, kind)[0];
+  if (node.product === undefined) return undefined;
+  const named = productsInName(recordName(node), kind);
+  return productsOf(node, kind).find((product) => !named.includes(product));
 }
 
 /** Ignores products that the component only uses, such as Kafka in "Kafka consumer". */

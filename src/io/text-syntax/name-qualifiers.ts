@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { productsOfKind } from "#src/core/appearance/products-of.ts";
 import { findPresets, type PresetMatch } from "#src/core/component-api/find-presets.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
@@ -73,6 +74,14 @@ function settingsOfProduct(product: string, kind: string): Settings | null {
 export function namesProduct(name: string): boolean {
   const { kind, entries } = parseName(name);
   return entries.some((entry) => entry.kind === kind && entry.nameClass === "product");
+}
+
+/** Returns true if the type in parentheses can't be the product that the name suggests, as in "firehose (kafka)". */
+export function rulesOutProduct(baseName: string, qualifier: string): boolean {
+  const { decidedBy } = parseName(baseName);
+  if (decidedBy?.nameClass !== "product") return false;
+  const kind = catalog.get(typeInParentheses(baseName, qualifier)?.kind ?? "");
+  return kind !== undefined && !kind.isContainer && !productsOfKind(kind).includes(decidedBy.spelling);
 }
 
 /** Returns true for a model that a server or a provider runs, as in "vllm (llama 7B)". Inference reads it from the name. */

@@ -103,8 +103,9 @@ function isMeantAsRate(text: string, nameFrom: number, at: TextRange): boolean {
 /**
  * Consumes the component at the cursor. Returns null if there's none.
  * @param context null in a name field, where operators and verbs are part of the name
+ * @param isNamed true if the component in a name field already has a name, so the text can be only values
  */
-export function takeNode(cursor: Cursor, context: ParseContext | null): NodeParseResult | null {
+export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed = false): NodeParseResult | null {
   const { text } = cursor;
   skipBlanks(cursor);
   cursor.offset += cursor.match(bullet)?.[0].length ?? 0;
@@ -162,6 +163,6 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
  * Parses a name field such as "api x4" or "bookings (postgres)". The name is empty if the field has only values, such
  * as "x4".
  */
-export function parseNameField(text: string): NodeParseResult | null {
-  return takeNode(new Cursor(text), null);
+export function parseNameField(text: string, isNamed: boolean): NodeParseResult | null {
+  return takeNode(new Cursor(text), null, isNamed);
 }

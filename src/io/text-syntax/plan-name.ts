@@ -6,9 +6,9 @@ import { planExactFacts } from "./declarations/exact-items.ts";
 import { Draft } from "./design-draft.ts";
 import { planDesignFacts } from "./facts/design-facts.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
-import { typeInParentheses } from "./name-qualifiers.ts";
+import { namesProduct, typeInParentheses } from "./name-qualifiers.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
-import { parseNameField } from "./parse-node.ts";
+import { type ParsedNodeFields, parseNameField } from "./parse-node.ts";
 import type { ParseWarning } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
 import { undecided } from "./plan-node.ts";
@@ -30,11 +30,11 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   const draft = new Draft(design);
   const warnings: ParseWarning[] = [];
   const node = design.nodes.get(id);
-  const read = parseNameField(text);
+  const read = readNameField(text);
   if (node === undefined || read === null) return { name: text.trim(), drawn: draft.changes(), warnings };
   const warn = (added: ParseWarning): void => void warnings.push(added);
   warnings.push(...read.warnings);
-  const { typeText, id: _id, hasExactId: _hasExactId, ...plain } = read.component;
+  const { typeText, id: _id, hasExactId: _hasExactId, ...plain } = withHostingInName(read.component, text);
   // Text in parentheses that isn't a component type is part of the name, as in "Orders (EU)".
   const isType = typeText !== undefined && typeInParentheses(plain.name, typeText.text) !== null;
   const name = typeText !== undefined && !isType ? `${plain.name} (${typeText.text})`.trim() : plain.name;
@@ -61,6 +61,28 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   planVolumes(draft, warn);
   planSlos([component], [id], draft, warn);
   return { name, drawn: draft.changes(), warnings };
+}
+
+/** Starts a phrase that describes the component, as in "on Fargate" and "with a standby". */
+const valueStart = /^\s*(?:(?:\w+ )?on\s|with\s)/i;
+
+/** Words that can be a name or a setting, such as "Aurora", are a name, as they are in a sketch. */
+function readNameField(text: string): ReturnType<typeof parseNameField> {
+  const asValues = parseNameField(text, true);
+  if (asValues?.component.name !== "") return asValues;
+  const asName = parseNameField(text, false);
+  const name = asName?.component.name ?? "";
+  const looksLikeName = recognizeName(name).kind !== null || /^\p{Lu}/u.test(name);
+  const isPhrase = valueStart.test(name) || !text.trimStart().startsWith(name);
+  return looksLikeName && !isPhrase ? asName : asValues;
+}
+
+/** In "ECS Fargate", the last word both sets the hosting and belongs to the name. */
+function withHostingInName(component: ParsedNodeFields, text: string): ParsedNodeFields {
+  const hosting = component.facts?.find(({ key }) => key === "hosting")?.text ?? "";
+  const name = `${component.name} ${hosting}`;
+  const isInName = namesProduct(hosting) && !valueStart.test(hosting) && text.trimStart().startsWith(name);
+  return isInName ? { ...component, name } : component;
 }
 
 /**

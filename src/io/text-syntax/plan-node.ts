@@ -11,6 +11,7 @@ import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
 import { dedicatedTier } from "#src/core/inference/names/preset-for-name.ts";
 import {
+  capitalizeWords,
   findKindByName,
   normalizeSpelling,
   recognizeName,
@@ -20,7 +21,7 @@ import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import type { Draft } from "./design-draft.ts";
 import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";
-import { namesProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
+import { namesProduct, rulesOutProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, Warn } from "./parsed-text.ts";
 import { withoutGuessedSettings } from "./plan-settings.ts";
@@ -115,7 +116,8 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
       return { name: normalizeSpelling(title ? productName(title) : typeText.text), ...type, isExplicit: true };
     const kind = catalog.get(type.kind);
     const product = kind && (title ? productOfPreset(title, kind) : productsInName(typeText.text, kind)[0]);
-    return { name: own.name, ...type, product, isExplicit: true };
+    const isOwnWord = !isQuoted && rulesOutProduct(name, typeText.text);
+    return { name: isOwnWord ? capitalizeWords(name) : own.name, ...type, product, isExplicit: true };
   }
   const presetId = suggestPresetId(typeText.text);
   const isKnownWord = findKindByName(typeText.text) !== null || deploymentWord.test(typeText.text);

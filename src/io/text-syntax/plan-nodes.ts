@@ -8,6 +8,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import { callFactKeys } from "./facts/fact-meanings.ts";
+import { rulesOutProduct } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import type { ParsedNode, ParsedText, ParseWarning, TextRange, Warn } from "./parsed-text.ts";
@@ -35,7 +36,7 @@ export function planNodes(
   const ids: string[] = [];
   const mentions = new Map<string, ParsedNode[]>();
   const presets = new Map<string, Settings>();
-  for (const [index, component] of withGroupReferences(nodes, draft).entries()) {
+  for (const [index, component] of withGroupReferences(withLaterTypes(nodes), draft).entries()) {
     const plan = (parsed: ParsedNode) =>
       planNode(parsed, ids[parsed.parentIndex ?? -1] ?? null, draft, nameIndex, warn);
     let { id, preset } = plan(component);
@@ -137,6 +138,20 @@ function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: Warn): Pars
   const { name, isQuoted } = earlier;
   const at = amounts.length > 0 || later.replicas !== undefined ? later.at : earlier.at;
   return { ...earlier, ...mergeAmounts(earlier, later), name, isQuoted, at };
+}
+
+/** Keeps "firehose" from getting a product's name before the line that says "firehose (kafka)". */
+function withLaterTypes(nodes: readonly ParsedNode[]): readonly ParsedNode[] {
+  const retyped = nodes.filter(({ name, typeText }) => typeText && rulesOutProduct(name, typeText.text));
+  if (retyped.length === 0) return nodes;
+  const unseen = keyBy(retyped, nameKeyOf);
+  return nodes.map((node) => {
+    const later = unseen.get(nameKeyOf(node));
+    unseen.delete(nameKeyOf(node));
+    if (!later?.typeText || later.isForcedNew || later.hasExactId || node.typeText || node.isGroup) return node;
+    const isInScope = node.parentIndex === undefined || node.parentIndex === (later.parentIndex ?? node.parentIndex);
+    return isInScope ? { ...node, typeText: later.typeText } : node;
+  });
 }
 
 /** Lets a line name a group before the line that has the group's braces. */
