@@ -20,10 +20,20 @@ const meanings = [
   { meaning: "shows", isBackward: false },
 ] as const;
 
+/** The source of a pattern for the start of a comment: "#" at the start of a word, or "//" outside a URL or a path. */
+export const commentMark = String.raw`(?:(?<!\S)#|//(?<!(?::|/\S{0,200})//))`;
+const comment = new RegExp(commentMark, "y");
+const anyComment = new RegExp(commentMark);
+
+/** Returns the text before the first comment mark, even one in quotes. */
+export function beforeComment(line: string): string {
+  return line.slice(0, anyComment.exec(line)?.index);
+}
+
 const punctuation = ["||", ";", ",", "{", "}"] as const;
 
 /** The characters that can start a token. All other characters are plain text. */
-const tokenStartChars = new Set("\n\r;,{}|#:<-–—↔←~⇢=→⇒.…⋯");
+const tokenStartChars = new Set("\n\r;,{}|#/:<-–—↔←~⇢=→⇒.…⋯");
 
 const isBlank = (char: string): boolean => char === "" || /\s/.test(char);
 const isDigit = (char: string): boolean => /\d/.test(char);
@@ -40,7 +50,8 @@ export function takeToken(cursor: Cursor): Token | null {
     return token;
   };
   if (first === "\n" || first === "\r") return take(first === "\r" && after === "\n" ? 2 : 1, { is: "row" });
-  if (first === "#") return isBlank(before) ? take(1, { is: "note" }) : null;
+  if (cursor.takeSticky(comment) !== null) return { is: "note" };
+  if (first === "/") return null;
   if (first === ":") return isBlank(after) ? take(1, { is: "label" }) : null;
   // A comma between digits, as in "10,000/s" or "1,5k/s", is part of a number.
   if (first === "," && isDigit(before) && isDigit(after)) return null;
