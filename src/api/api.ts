@@ -1,6 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
@@ -24,6 +23,7 @@ import { editDesign } from "./edit-design.ts";
 import { checkOptions, isIsoDate, today, toOpenOptions } from "./options.ts";
 import { hasQuestion } from "./parse-question.ts";
 import { prepareWithScenario } from "./prepare.ts";
+import { printDesign } from "./print-design.ts";
 import { recordReadWarnings } from "./read-warnings.ts";
 import { planFormat, reportContextOf, whatIfFormat } from "./results.ts";
 import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
@@ -49,7 +49,7 @@ export const readDesign: typeof Promised.readDesign = (content, { files: others 
   }));
   const opened = openFiles(files, toOpenOptions(options, { current: update && validateInput(update, {}) }));
   if (!opened.ok) throw new Refusal(opened.problem.problems);
-  const design: Promised.Design = JSON.parse(printDesignFile(opened.value.design));
+  const design: Promised.Design = JSON.parse(printDesign(opened.value.design));
   recordReadWarnings(design, opened.value);
   return design;
 };
@@ -61,7 +61,7 @@ export const analyze: typeof Promised.analyze = (file, options = {}) => {
 
 export const edit: typeof Promised.edit = (file, options = {}) => {
   const { design, notes } = editDesign(validateInput(file, options), options);
-  return { design: JSON.parse(printDesignFile(withStoredProducts(design))), notes };
+  return { design: JSON.parse(printDesign(withStoredProducts(design))), notes };
 };
 
 export const compare: typeof Promised.compare = (before, after, options = {}) =>
@@ -100,7 +100,7 @@ export function plan(file: Promised.Design, { steps = false, ...options }: Promi
 export const calibrate: typeof Promised.calibrate = (file, { results = {}, ...options } = {}) => {
   const readings = Object.entries(results).flatMap(([name, content]) => readRuns(name, content));
   const { report: calibration, design } = calibrateDesign(validateInput(file, options), readings, options);
-  return { ...calibration, design: JSON.parse(printDesignFile(design)) };
+  return { ...calibration, design: JSON.parse(printDesign(design)) };
 };
 
 export const readLoadTest: typeof Promised.readLoadTest = (content) => readRuns("$", content).map(({ run }) => run);

@@ -2,7 +2,6 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { type Format, formats, type TableName } from "#src/io/formats/formats.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
@@ -17,6 +16,7 @@ import { findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
 import { today } from "./options.ts";
 import { prepareWithScenario } from "./prepare.ts";
+import { printDesign } from "./print-design.ts";
 import { analysisOf, reportContextOf } from "./results.ts";
 import type { DrawOptions } from "./types.ts";
 
@@ -58,7 +58,7 @@ function createWriter({ title, needs = "", write }: Format): Writer {
 }
 
 const writers: Readonly<Record<string, Writer>> = {
-  ".json": (design) => printDesignFile(withStoredProducts(design)),
+  ".json": (design) => printDesign(withStoredProducts(design)),
   ".txt": (design) => writeTextSyntax(design),
   ...Object.fromEntries(formats.map((format) => [`.${format.extension.split(".").at(-1)}`, createWriter(format)])),
   ".svg": (design, options, { renderImage }) => renderImage(design, ".svg", options),

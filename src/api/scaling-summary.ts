@@ -1,6 +1,5 @@
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeScalingPlan, describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
 import type {
@@ -16,6 +15,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { table } from "#src/io/report/document.ts";
 import { wrapLine, writeText } from "#src/io/report/write-text.ts";
 import { throwInvalidValue } from "./design-error.ts";
+import { printDesign } from "./print-design.ts";
 import type { ScalingSteps } from "./types.ts";
 
 /** A scaling plan starts at today's peak, so it can't end below it. */
@@ -45,7 +45,7 @@ export function scalingFieldsOf(plan: ScalingPlan): ScalingSteps {
         ...fields,
         bottleneck: step.bottleneck && { ...step.bottleneck, description: bottleneck ?? "" },
         change: { ...step.change, title },
-        design: JSON.parse(printDesignFile(step.design)),
+        design: JSON.parse(printDesign(step.design)),
       };
     }),
     notes: plan.notes,

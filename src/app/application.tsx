@@ -23,6 +23,7 @@ import { StatusScreen } from "./status-screen.tsx";
 import { useBackups } from "./use-backups.tsx";
 import { useFileImport } from "./use-file-import.tsx";
 import { useOffline } from "./use-offline.ts";
+import { currentWording } from "./workers/text-engine.ts";
 
 /** The editor loads separately so that it doesn't delay the home page. */
 const { Component: EditorScreen, preload: loadEditor } = preloadableComponent(
@@ -101,6 +102,7 @@ function Application() {
       {route.screen === "home" && (
         <Home
           page={route.page ?? "start"}
+          currentWording={currentWording}
           storage={storage}
           lock={lock}
           health={health}

@@ -14,6 +14,7 @@ import { createLayoutEngine } from "#src/editor/workers/layout/layout-engine.ts"
 import { startLayoutWorker } from "#src/editor/workers/layout/start-layout-worker.ts";
 import { createSimulationEngine } from "#src/editor/workers/simulation-engine.ts";
 import { clock, lock, type OpenDesign, openAsNew, openDesigns, storage } from "./services.ts";
+import { currentWording } from "./workers/text-engine.ts";
 
 /** Every session shares these, but has its own analysis worker. */
 const sharedServices = {
@@ -21,6 +22,7 @@ const sharedServices = {
   backgroundAnalysisEngine: createBackgroundAnalysisEngine(startAnalysisWorker),
   simulator: createSimulationEngine(startSimulationWorker),
   layout: createLayoutEngine(startLayoutWorker),
+  currentWording,
   clock,
 };
 

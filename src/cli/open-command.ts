@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { packDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { serve } from "#src/server/serve.mjs";
@@ -24,7 +25,8 @@ export async function open(file: string | undefined, options: OpenOptions): Prom
   const checkout = process.env["PLIMSOLL_CHECKOUT"];
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
   const watched = options.watch && (await watchFile(file));
-  const fragment = file === undefined || watched ? "" : sharedHash + packDesign(await readDesign(file, options));
+  const design = file === undefined || watched ? null : await readDesign(file, options);
+  const fragment = design === null ? "" : sharedHash + packDesign(design, "", currentWording(design));
   if (fragment.length > MAX_URL_LENGTH)
     throw new InvalidInputError([
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,

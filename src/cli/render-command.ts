@@ -1,7 +1,7 @@
 import { drawDesign } from "#src/api/draw-design.ts";
 import type { DrawOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { embedInPng } from "#src/io/png-design.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 import type { ImportFlags } from "./import-options.ts";
@@ -37,6 +37,6 @@ export async function renderImage(
   const { scale = "2", font, withoutFont = false } = options;
   const svg = drawDesign(design, options, extension === ".svg");
   if (extension === ".pdf") return writeImagePdf(svg, font);
-  if (extension === ".png") return embedInPng(await writePng(svg, Number(scale), font), printDesignFile(design));
+  if (extension === ".png") return embedInPng(await writePng(svg, Number(scale), font), printOutgoingDesign(design));
   return withoutFont ? svg : embedFont(svg);
 }

@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration } from "#src/api/calibration-summary.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { printDesign } from "#src/api/print-design.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import { type McpEnvironment, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
@@ -38,6 +38,6 @@ export async function calibrateWithResults(args: ToolArguments, environment: Mcp
       data: { fingerprint, isSaved: false, changes },
     };
   if (file === undefined) throwInvalidValue("file", "is missing", 'the design file that "replaces" refers to');
-  const saved = writeDesignFile(pathWithin(folder, "file", file), printDesignFile(design), replaces, environment);
+  const saved = writeDesignFile(pathWithin(folder, "file", file), printDesign(design), replaces, environment);
   return { lines: [...saved.lines, ...summary], data: { fingerprint: saved.fingerprint, isSaved: true, changes } };
 }

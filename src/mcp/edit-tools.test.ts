@@ -39,13 +39,13 @@ test("edit_design changes only the affected lines of a text file", async () => {
   expect(await callTool("edit_design", { file, text: "api x8" })).toContain("already matches");
 });
 
-test("a design file's wording survives an edit, and stays out of responses", async () => {
+test("a design file's wording follows an edit, and stays out of responses", async () => {
   const file = "shop.plimsoll.json";
   const { design } = loadDesignArgument({ design: "web 100/s -> api x2 -> pg" }, folder);
   const text = { lines: ["web 100/s -> api x2 -> pg", "# Ask legal"] };
   writeFileSync(join(folder, file), printDesignFile({ ...design, text }));
   expect(await callTool("edit_design", { file, text: "api -> redis", remove: ["PostgreSQL"] })).not.toContain("legal");
-  expect(JSON.parse(contentOf(file)).text).toEqual(text);
+  expect(JSON.parse(contentOf(file)).text).toEqual({ lines: ["web 100/s -> api x2", "api -> Redis", "# Ask legal"] });
   for (const name of ["read_design", "compare_designs"]) expect(await callTool(name, { file })).not.toContain("legal");
 });
 

@@ -4,8 +4,8 @@ import { compareVersions } from "#src/api/compare-versions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { editDesign } from "#src/api/edit-design.ts";
 import { namedItems } from "#src/api/find-by-name.ts";
+import { printDesign } from "#src/api/print-design.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { showText } from "#src/io/live-text/live-text.ts";
@@ -43,10 +43,10 @@ export async function editFile(args: ToolArguments, context: ToolContext): Promi
   const options = withIds(before, args);
   const { design: edited, notes } = editDesign(before, options);
   const { design, content } = isJson
-    ? { design: edited, content: printDesignFile(withStoredProducts(edited)) }
+    ? { design: edited, content: printDesign(withStoredProducts(edited)) }
     : rewordFile(target.path, original, edited);
   const { markdown, ...comparison } = compareVersions(before, design, options);
-  const isSaved = !preview && String(content) !== (isJson ? printDesignFile(stored) : String(original));
+  const isSaved = !preview && String(content) !== (isJson ? printDesign(stored) : String(original));
   const { lines, ...saved } = isSaved
     ? writeDesignFile(target, content, fingerprint, context, checkFingerprint)
     : { fingerprint, lines: [preview ? "Preview only. Nothing was saved." : "The design already matches this edit."] };

@@ -2,6 +2,7 @@ import { extname } from "node:path";
 import { throwInvalidValue } from "#src/api/design-error.ts";
 import { exportDesign, sequenceExtensions } from "#src/api/export-design.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { packDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
@@ -32,7 +33,7 @@ export async function exportOrView(design: Design, args: ToolArguments, context:
   if (isLink && !/^https?:\/\/[^\s#]+$/.test(origin)) throwInvalidValue("origin", "is invalid", "the editor's URL");
   const preview = { ...args, scale: "1", withoutFont: true };
   const content = isLink
-    ? origin + sharedHash + packDesign(design)
+    ? origin + sharedHash + packDesign(design, "", currentWording(design))
     : await exportDesign(design, extension, preview, context);
   const lines = [isLink ? 'To serve the editor locally, run "plimsoll open".' : 'To save this export, pass "out".'];
   if (typeof content !== "string") return { lines, data: {}, png: content };

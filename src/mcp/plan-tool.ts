@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
+import { printDesign } from "#src/api/print-design.ts";
 import { checkScalingLoad, formatScalingSummary, isScalingPlanMet } from "#src/api/scaling-summary.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
@@ -47,6 +47,6 @@ function formatScalingResponse(design: Design, plan: ScalingPlan, stepNumber: nu
   const lines = [formatScalingSummary(design, plan), "", hint, analyticModelNote];
   const monthlyCost = steps.at(-1)?.monthlyCost ?? null;
   const data = { passed: isScalingPlanMet(plan), load: plan.load, monthlyCost, steps };
-  const attachment = chosen && printDesignFile(chosen.design);
+  const attachment = chosen && printDesign(chosen.design);
   return attachment ? { lines, data: { ...data, design: JSON.parse(attachment) }, attachment } : { lines, data };
 }

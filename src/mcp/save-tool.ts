@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { drawDesign } from "#src/api/draw-design.ts";
 import { namedItems } from "#src/api/find-by-name.ts";
+import { printDesign } from "#src/api/print-design.ts";
 import { analysisOf } from "#src/api/results.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { connectionName } from "#src/core/design/names.ts";
@@ -25,7 +25,7 @@ export async function saveDesign(args: ToolArguments, environment: McpEnvironmen
   const { design } = sceneOf(loaded.design, kindDirectory.isContainer);
   const report = analysisOf(design);
   const png = await environment.rasterize(drawDesign(design, options, false));
-  const { lines, ...saved } = writeDesignFile(target, printDesignFile(design), replaces, environment);
+  const { lines, ...saved } = writeDesignFile(target, printDesign(design), replaces, environment);
   const removed = previous?.ok ? listRemoved(previous.value, design) : [];
   const advice = 'This replaced the whole design. To undo it, save the backup as "source", and then use edit_design.';
   const removals = removed.length === 0 ? [] : [advice, "Removed:", ...removed.map((item) => `  ${item}`)];

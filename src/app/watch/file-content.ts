@@ -1,14 +1,14 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { textEngine } from "#src/app/workers/text-engine.ts";
+import { currentWording, textEngine } from "#src/app/workers/text-engine.ts";
 import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
+import type { TextHistory } from "#src/io/live-text/text-view.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { titleFromFileName } from "#src/io/text-syntax/open-text.ts";
 
 /** A text file opens between two panes, where the canvas is about square. */
@@ -21,15 +21,20 @@ export class InvalidFileError extends Error {
 }
 
 export async function printContent(design: Design, isText: boolean): Promise<string> {
-  return isText ? (await textEngine.showText(design)).text : printDesignFile(withStoredProducts(design));
+  if (isText) return (await textEngine.showText(design)).text;
+  return printOutgoingDesign(withStoredProducts(design), await currentWording(design));
 }
 
 /** Returns the design in a file, with the positions from `base` that the file doesn't have. */
-export async function readContent(base: Design, { isText, text }: WatchedFile, removed = noRemovedItems): Promise<Design> {
+export async function readContent(
+  base: Design,
+  { isText, text }: WatchedFile,
+  history: TextHistory = {},
+): Promise<Design> {
   if (text === "" && base.nodes.size > 0) throw new InvalidFileError(1, "The file is empty.");
   const marker = text.search(/^<{7} /m);
   if (marker >= 0) throw new InvalidFileError(lineNumberAt(text, marker), "A merge conflict starts here.");
-  return withLayout(isText ? await readTextFile(base, text, removed) : readJsonFile(base, text));
+  return withLayout(isText ? await readTextFile(base, text, history) : readJsonFile(base, text));
 }
 
 /** Names a design after its text file, unless the text has a title. */
@@ -40,8 +45,12 @@ export function withFileTitle(design: Design, { name, text, isText }: WatchedFil
 
 const lineNumberAt = (text: string, offset = 0): number => text.slice(0, offset).split("\n").length;
 
-async function readTextFile(base: Design, text: string, removed: RemovedItems): Promise<Design> {
-  const { design, view } = await textEngine.editText(base, text, { area: areaBesidePanes, isLiteral: true, removed });
+async function readTextFile(base: Design, text: string, history: TextHistory): Promise<Design> {
+  const { design, view } = await textEngine.editText(base, text, {
+    area: areaBesidePanes,
+    isLiteral: true,
+    ...history,
+  });
   if (design.text?.lines?.join("\n") === text || (await printContent(design, true)) === text) return design;
   // The design lacks some of the lines, so saving it would delete them.
   const problem = view.problems.find(({ isNote }) => !isNote);

@@ -69,6 +69,8 @@ const loadText = () => import("#src/io/live-text/live-text.ts");
 
 serveRequests({
   ...handlers,
+  currentWording: async (design: Design) =>
+    (await import("#src/io/live-text/current-wording.ts")).currentWording(design),
   showText: async (design: Design) => (await loadText()).showText(design),
   editText: async (request: Parameters<TextEngine["editText"]>) => (await loadText()).editText(...request),
 });

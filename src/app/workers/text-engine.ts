@@ -1,3 +1,5 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
@@ -5,10 +7,15 @@ import workerUrl from "./import.worker.ts?worker&url";
 
 const worker = createRpcWorker(workerUrl, "text");
 
-async function call<Value>(name: keyof TextEngine, request: unknown): Promise<Value> {
+async function call<Value>(name: keyof TextEngine | "currentWording", request: unknown): Promise<Value> {
   const result = await (worker.call(name, request) as Promise<Result<Value, string>>);
   if (!result.ok) throw new Error(result.problem);
   return result.value;
+}
+
+/** Starts the worker only for a design that was typed. */
+export async function currentWording(design: Design): Promise<StoredText> {
+  return design.text === undefined ? {} : call("currentWording", { ...design, images: new Map() });
 }
 
 export const textEngine: TextEngine = {

@@ -1,7 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
@@ -18,6 +17,7 @@ import { allDiagrams } from "#src/io/all-diagrams.ts";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { toFencedBlock, writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { embedInPng } from "#src/io/png-design.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { table } from "#src/io/report/document.ts";
@@ -84,7 +84,7 @@ export async function downloadPng(
   scale: number,
   subjects = [openSubject(session)],
 ): Promise<ExportMessage> {
-  const source = printDesignFile(withStoredProducts(session.getDesign()));
+  const source = printOutgoingDesign(withStoredProducts(session.getDesign()));
   let message = "";
   await downloadImages(session, subjects, "png", async (svg, { selection }) => {
     const image = await rasterize(svg, scale);

@@ -6,6 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { BackupFileControls } from "#src/editor/session/backup-file.ts";
 import type { DesignStorage, WriterLock } from "#src/editor/session/ports.ts";
+import type { Session } from "#src/editor/session/session.ts";
 import type { StorageHealth } from "#src/editor/session/storage-health.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
@@ -41,6 +42,7 @@ interface HomeProps {
   readonly page: HomePage | "start";
   readonly storage: DesignStorage;
   readonly lock: WriterLock;
+  readonly currentWording: Session["currentWording"];
   readonly health: StoreApi<StorageHealth>;
   readonly onAdd: (design: Design) => void;
   readonly onExercise: (design: Design, exercise: Exercise) => void;
@@ -78,7 +80,7 @@ export function Home(props: HomeProps) {
     [add],
   );
   const designs = useDesigns(storage, isLeaving);
-  const commands = useDesignCommands(storage, lock);
+  const commands = useDesignCommands(storage, lock, props.currentWording);
   const showToast = useToast();
   const openTemplate = useCallback(
     (template: Template, onLoad = onAdd) =>

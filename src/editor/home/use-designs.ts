@@ -1,7 +1,8 @@
 import { type RefObject, useEffect, useMemo, useState } from "react";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignStorage, DesignSummary, StorageResult, WriterLock } from "#src/editor/session/ports.ts";
+import type { Session } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
+import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import { type Renaming, startRenaming } from "./start-renaming.ts";
 
@@ -35,7 +36,11 @@ export interface DesignCommands {
 const openElsewhereMessage = (name: string): string => `"${name}" is open in another tab. Change it there.`;
 
 /** Returns the commands that act on a saved design without opening it. Errors appear in a toast. */
-export function useDesignCommands(storage: DesignStorage, lock: WriterLock): DesignCommands {
+export function useDesignCommands(
+  storage: DesignStorage,
+  lock: WriterLock,
+  currentWording: Session["currentWording"],
+): DesignCommands {
   const showToast = useToast();
   return useMemo(() => {
     async function reportFailure(work: Promise<StorageResult<unknown>>): Promise<boolean> {
@@ -73,7 +78,8 @@ export function useDesignCommands(storage: DesignStorage, lock: WriterLock): Des
 
     async function downloadFile(design: DesignSummary): Promise<void> {
       const loaded = await storage.load(design.id);
-      if (loaded.ok) download(fileName(design.name, "plimsoll.json"), printDesignFile(loaded.value.design));
+      const notify: Session["notify"] = (_tone, message) => void showToast({ message, tone: "over" });
+      if (loaded.ok) await downloadDesignFile({ currentWording, notify }, loaded.value.design, design.name);
       else if (loaded.problem.code === "unreadable") download(fileName(design.name, "txt"), loaded.problem.text);
       else showToast({ message: loaded.problem.message, tone: "over" });
     }
@@ -89,5 +95,5 @@ export function useDesignCommands(storage: DesignStorage, lock: WriterLock): Des
       remove: (design) => void withWriterLock(design, () => storage.remove(design.id)),
       downloadFile: (design) => void downloadFile(design),
     };
-  }, [storage, lock, showToast]);
+  }, [storage, lock, currentWording, showToast]);
 }

@@ -30,6 +30,7 @@ import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { formatTextError, planText } from "#src/io/text-syntax/plan-text.ts";
 import { upsertWithWording } from "#src/io/with-wording.ts";
 import { describeItems } from "./describe-items.ts";
@@ -145,8 +146,9 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     copySelection() {
       const { diagram, selectedNodes } = current();
       if (selectedNodes.size === 0) return null;
-      const fragment = copyFragment(withLiveTables(diagram, catalog), itemsToCopy());
-      return printFragment(withDerivedRates(diagram, withDependents(diagram, fragment)));
+      const outgoing = outgoingDesign(withLiveTables(diagram, catalog));
+      const fragment = copyFragment(outgoing, itemsToCopy());
+      return printFragment(withDerivedRates(diagram, withDependents(outgoing, fragment)));
     },
     paste(text, target, fallbackAction) {
       const parsed = readFragment(text, kinds);

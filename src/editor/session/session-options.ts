@@ -11,7 +11,7 @@ import type {
   WriterLock,
 } from "./ports.ts";
 import { followerSaveState } from "./read-only-saver.ts";
-import type { SaveState } from "./session.ts";
+import type { SaveState, Session } from "./session.ts";
 import type { SimulationEngine } from "./simulation-ports.ts";
 
 export type SessionOptions = BaseSessionOptions & (PersistedSessionOptions | FollowerSessionOptions);
@@ -44,6 +44,7 @@ interface BaseSessionOptions {
   readonly backgroundAnalysisEngine: BackgroundAnalysisEngine;
   readonly simulator: SimulationEngine;
   readonly layout: LayoutEngine;
+  readonly currentWording: Session["currentWording"];
   readonly clock: Clock;
   /** The metrics visibility that the user last chose for this design. */
   readonly metricsVisibility?: MetricsVisibility;

@@ -17,7 +17,8 @@ export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void 
     const id = nextId(design, "scenario");
     const name = effects.map((effect) => formatEffectLabel(design, effect)).join(", ");
     const timed = effects.map((effect) => ({ ...effect, atMs: effect.atMs ?? defaultStartSeconds * 1000 }));
-    const error = session.run("Save scenario", addScenario, { scenario: { id, name, effects: timed } });
+    // Without a stored name, the title follows its components when they're renamed or deleted.
+    const error = session.run("Save scenario", addScenario, { scenario: { id, effects: timed } });
     if (error !== null) {
       session.notify("problem", error);
       return;

@@ -18,6 +18,7 @@ import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { outgoingDesign } from "../outgoing-design.ts";
 import { diagramAppearance } from "../svg/diagram-appearance.ts";
 import { addDetails } from "./bracketed-details.ts";
 import type { DrawnStyle } from "./drawing/drawn-style.ts";
@@ -58,7 +59,8 @@ export interface ExportArrow extends ExportElement {
  */
 export function buildExportCanvas(input: ExportInput) {
   const { isContainer } = kindDirectory;
-  const scene = sceneOf(withAllExpanded(withLiveTables(input.design, catalog), isContainer), isContainer);
+  const outgoing = outgoingDesign(input.design);
+  const scene = sceneOf(withAllExpanded(withLiveTables(outgoing, catalog), isContainer), isContainer);
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
   const byId = keyBy(nodes, (outlineNode) => outlineNode.node.id);
@@ -98,7 +100,7 @@ export function buildExportCanvas(input: ExportInput) {
   const keyOf = (id = ""): string => byId.get(id)?.key ?? annotationKeys.get(id) ?? "";
   for (const { annotation, box, points = [] } of drawn) {
     const { id, type, text: label = "", ends = [] } = annotation;
-    const record = { ...annotation, text: input.design.annotations.get(id)?.text };
+    const record = { ...annotation, text: outgoing.annotations.get(id)?.text };
     const common = { key: keyOf(id), label, record };
     const shape = { ...common, description: capitalize(type), box };
     if (type === "frame")

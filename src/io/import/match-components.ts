@@ -5,6 +5,7 @@ import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";
+import { maskOf } from "./mask-import-history.ts";
 import { formatOrigin, importedFactsOf, parseOrigin } from "./provenance.ts";
 import { resolveKind } from "./resolve-kind.ts";
 
@@ -17,7 +18,6 @@ const stemOf = (name: string): string =>
     .filter((word) => !fillerWord.test(word))
     .map(singular)
     .join("");
-const importedName = (node: DesignNode): string => String(importedFactsOf(node)["name"] ?? "");
 const productIn = (name: string): string => productsIn(name)[0]?.spelling ?? "";
 
 /** A component matches a node if both give the same text, and that text isn't empty. */
@@ -34,6 +34,11 @@ export function matchComponents(
   { nodes }: Design,
   mainFile: string,
 ): ReadonlyMap<string, DesignNode> {
+  const unmasked = new Map(graph.components.map(({ name }) => [maskOf(name), name]));
+  function importedName(node: DesignNode): string {
+    const name = String(importedFactsOf(node)["name"] ?? "");
+    return unmasked.get(name) ?? name;
+  }
   const rules: readonly Rule[] = [
     { ofComponent: ({ key, at }) => formatOrigin(key, at, mainFile), ofNode: ({ from = "" }) => from },
     // Keys such as "A" repeat in unrelated files, so the name must agree if the file has another name.

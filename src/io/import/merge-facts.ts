@@ -8,6 +8,7 @@ import { capitalize, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ChangeRow } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";
+import { unmaskFacts } from "./mask-import-history.ts";
 import { factsOf, importedFields, withFact } from "./provenance.ts";
 
 type Item = DesignNode | DesignEdge;
@@ -28,9 +29,10 @@ interface MergeOptions<Record extends Item> {
 export function mergeFacts<Record extends Item>(
   mine: Record,
   theirs: Record,
-  { base, row, rows, repair }: MergeOptions<Record>,
+  { base: stored, row, rows, repair }: MergeOptions<Record>,
 ): { readonly merged: Record; readonly facts: Settings } {
   const [own, declared] = [factsOf(mine), factsOf(theirs)];
+  const base = stored && unmaskFacts(unmaskFacts(stored, declared), own);
   const updated = unique([...Object.keys(declared), ...Object.keys(base ?? {})]).filter((key) => {
     // Another source only fills in settings, and a type that's left to inference changes nothing.
     if (base === null ? importedFields.includes(key) : key === "kind" && declared[key] === undefined) return false;

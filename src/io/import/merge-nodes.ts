@@ -9,6 +9,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import type { BuiltNode, Layer } from "./build-nodes.ts";
 import { indexNeighbors } from "./find-islands.ts";
+import { maskOf } from "./mask-import-history.ts";
 import { mergeFacts } from "./merge-facts.ts";
 import { userRoutedEdgeIds } from "./merge-routes.ts";
 import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
@@ -45,7 +46,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
       at: component.at,
     };
     if (mine === undefined) {
-      const wasRemoved = knownKeys.has(key) && component.skipped === undefined;
+      const wasRemoved = (knownKeys.has(key) || knownKeys.has(maskOf(key))) && component.skipped === undefined;
       const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
       if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
         nodes.set(node.id, { ...withStyle(node, component.style), ...provenance() });

@@ -28,7 +28,7 @@ export function viewPatches(reading: Comparison): readonly Patch[] {
   const patches = blocksOf(reading).flatMap(({ id, view, at, comments }) => {
     const next = wanted.views.has(id) && unwritten.shift();
     const text = next ? write(next) : gap;
-    return text === write(view) ? [] : { ...at, text: [...comments, text].join("\n") };
+    return text === write(view) ? [] : { ...at, text: next ? [...comments, text].join("\n") : gap };
   });
   const lines = unwritten.map(write);
   return [...patches, ...addLines(reading, design.views.size === 0 ? ["", ...lines] : lines, true)];

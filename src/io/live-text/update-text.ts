@@ -8,6 +8,7 @@ import { bindReading, storedIdOf } from "./bind-reading.ts";
 import { type Comparison, compareText, findDifferences } from "./compare-text.ts";
 import { hasOpenBrace, readStoredText, readText } from "./read-text.ts";
 import { commentsIn, removeExtras, removeLeftovers } from "./remove-from-text.ts";
+import { removeOrphanedComments } from "./remove-orphaned-comments.ts";
 import {
   removeWrongRates,
   restateDesign,
@@ -29,7 +30,7 @@ export function updateText(design: Design): Reading {
   const stored = readStoredText(design);
   const idOf = storedIdOf(design);
   const bound = bindReading(stored, design, idOf, true);
-  if (stored.parsed.declarations !== undefined) return updateExport(bindReading(stored, design, idOf), design);
+  if (stored.parsed.declarations !== undefined) return updateExport(bindReading(stored, design, idOf), design, bound);
   const spellings = new Set(stored.mentions.map(({ node, at }) => `${node} ${sliceOf(stored.text, at)}`));
   const renames = stored.mentions.flatMap((mention, index) => {
     const [node] = lookUpAll(design.nodes, [bound.mentions[index]?.node ?? "", idOf(mention.node)]);
@@ -39,7 +40,8 @@ export function updateText(design: Design): Reading {
     const name = writeName(design, node.id);
     return spellings.has(`${mention.node} ${name}`) && !mention.typeText ? [] : rename(stored, mention, name);
   });
-  let best = repair(withPatches(compareText(bound, design), renames));
+  const start = compareText(bound, design);
+  let best = repair(withPatches(start, [...renames, ...removeOrphanedComments(start)]));
   const countDifferences = (reading: Reading): number => findDifferences(reading.design, design).length;
   for (const fallback of fallbacks) {
     if (countDifferences(best) === 0 || stored.text === "") break;
@@ -49,17 +51,21 @@ export function updateText(design: Design): Reading {
   return withPatches(best, removeLeftovers(best));
 }
 
-/** An export is written again, with its own title and notes. */
-function updateExport(reading: Reading, design: Design): Reading {
+/**
+ * An export is written again, with its own title and notes.
+ * @param renamed the same reading, in which a renamed component has its ID
+ */
+function updateExport(reading: Reading, design: Design, renamed: Reading): Reading {
   if (findDifferences(reading.design, design).length + viewPatches(compareText(reading, design)).length === 0)
     return reading;
   const { declarations, notes } = reading.parsed;
-  const byName = keyBy([...design.nodes.values()], recordName);
+  const byName = keyBy([...renamed.design.nodes.values()], recordName);
   const comments = [...(declarations?.notes ?? []), ...notes].map((note, index): Annotation => {
     const pinnedTo = "owner" in note ? byName.get(String(note.owner))?.id : undefined;
     return { id: String(index), type: "note", text: note.text, ...definedFields({ pinnedTo }) };
   });
-  const annotations = indexById(comments.filter(({ text }) => text !== describeOmissions(design)));
+  const kept = comments.filter(({ pinnedTo }) => pinnedTo === undefined || design.nodes.has(pinnedTo));
+  const annotations = indexById(kept.filter(({ text }) => text !== describeOmissions(design)));
   return readText(writeTextSyntax({ ...design, name: declarations?.name ?? design.name, annotations }), design);
 }
 

@@ -1,7 +1,6 @@
 import { colorProperties } from "#src/core/appearance/palette.ts";
 import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
@@ -11,6 +10,7 @@ import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/forma
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
+import { printOutgoingDesign } from "../outgoing-design.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { renderSvg } from "../svg/render-svg.ts";
 import { viewTitle } from "../svg/view-labels.ts";
@@ -34,7 +34,11 @@ export function buildPageDiagram(context: DiagramContext, height: number): Repor
   const printed =
     printer.inline(height) ??
     printer.onPage("The diagram is reduced to fit one page. The full report also shows it in enlarged segments.");
-  return { ...describeDiagram(context, "Diagram"), ...printed, svg: embedInSvg(printed.svg, printDesignFile(design)) };
+  return {
+    ...describeDiagram(context, "Diagram"),
+    ...printed,
+    svg: embedInSvg(printed.svg, printOutgoingDesign(design)),
+  };
 }
 
 /** Renders each view that has content with a title, in the text column or else on a page of its own. */

@@ -5,10 +5,12 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
+import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { outgoingDesign } from "../outgoing-design.ts";
 import { decompress } from "../png-design.ts";
 import { repairFragment } from "./repair-fragment.ts";
 
@@ -20,8 +22,9 @@ const maxBytes = 5_000_000;
 export const linkLimits = { mail: 2000, chats: 3900, documents: 8000 } as const;
 
 /** Encodes a design as the payload of a share link, which opens on the given view or else on the main diagram. */
-export function packDesign(design: Design, viewId = ""): string {
-  const packed = deflateSync(new TextEncoder().encode(JSON.stringify(designToValue(design))), { level: 9 });
+export function packDesign(design: Design, viewId = "", wording?: StoredText): string {
+  const file = JSON.stringify(designToValue(outgoingDesign(design, wording)));
+  const packed = deflateSync(new TextEncoder().encode(file), { level: 9 });
   const text = toBase64Url(packed);
   // A number survives chat apps better than an ID, which can have any letter and end with punctuation.
   const viewNumber = [...design.views.keys()].indexOf(viewId) + 1;

@@ -11,7 +11,6 @@ import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { fitAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type BoxesById, expandBox } from "#src/core/design/geometry/box.ts";
@@ -33,6 +32,7 @@ import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
+import { printOutgoingDesign } from "../outgoing-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
@@ -117,7 +117,7 @@ export function renderSvg(
   const background =
     options.background === "transparent" ? "" : `<rect ${boxAttributes(view)} fill="${backdrop.canvas}"/>`;
   const svg = joinNonEmpty([svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"], "\n");
-  return `${options.withSource ? embedInSvg(svg, printDesignFile(design.shown?.main ?? design)) : svg}\n`;
+  return `${options.withSource ? embedInSvg(svg, printOutgoingDesign(design.shown?.main ?? design)) : svg}\n`;
 }
 
 /** Positions are in canvas units. */

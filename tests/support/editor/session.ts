@@ -179,6 +179,8 @@ export const baseOptions = {
   revision: 1,
   kinds: testKinds,
   layout: { layout: () => Promise.reject(new Error("no layout engine in this test")) },
+  currentWording: async (design: Design) =>
+    (await import("#src/io/live-text/current-wording.ts")).currentWording(design),
   clock: { nowMs: () => Date.now() },
 };
 

@@ -6,6 +6,7 @@ import { ValidationErrorList } from "../file/validation-error.ts";
 import { readImageHeader } from "../image-header.ts";
 import { checkImageLimits, mergeImages } from "../images.ts";
 import type { KindDirectory } from "../kind-directory.ts";
+import { removeNoteComments } from "../text/remove-note-comments.ts";
 import { applyIfValid, reject, rejectUnknownId } from "./command-result.ts";
 import { addRecord, updateRecord } from "./edit-record.ts";
 import { annotationCheck } from "./record-checks.ts";
@@ -18,8 +19,10 @@ interface AnnotationArgs {
 export const addAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) =>
   addRecord(design, "annotations", annotation, annotationCheck(design, kinds));
 
-export const updateAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) =>
-  updateRecord(design, "annotations", annotation.id, () => annotation, annotationCheck(design, kinds));
+export const updateAnnotation: Command<AnnotationArgs> = (design, { annotation, kinds }) => {
+  const result = updateRecord(design, "annotations", annotation.id, () => annotation, annotationCheck(design, kinds));
+  return result.ok ? { ...result, value: removeNoteComments(design, result.value) } : result;
+};
 
 interface AddImageArgs {
   readonly image: DesignImage;

@@ -7,6 +7,7 @@ import { removeUnusedImages } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
 import { descendantsOf } from "../queries.ts";
+import { removeNoteComments } from "../text/remove-note-comments.ts";
 import { mapRecords, omit, rejectUnknownId, withField, without } from "./command-result.ts";
 import { retainItems } from "./reparent-item.ts";
 
@@ -39,7 +40,8 @@ export const removeItems: Command<RemoveItemsArgs> = (design, { ids, children = 
     if (removed.has(edge.source) || removed.has(edge.target)) removed.add(edge.id);
   const journeys = [...design.journeys.values()].filter(({ source }) => removed.has(source));
   const retained = { ...retainItems(design, (id) => !removed.has(id)), edges: without(design.edges, removed) };
-  return succeed(withoutDependents(removeUnusedImages(design, retained), removed, new Set(idsOf(journeys))));
+  const cleaned = removeNoteComments(design, removeUnusedImages(design, retained));
+  return succeed(withoutDependents(cleaned, removed, new Set(idsOf(journeys))));
 };
 
 /** Returns true if the node is removed only because its container is. */

@@ -1,14 +1,15 @@
 import { useMemo, useState } from "react";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { describeOmissions, writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { TextPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons, type ShareHandler } from "./share-buttons.tsx";
+import { useWording } from "./use-wording.ts";
 
 const fileFormats = labeledOptions({ "plimsoll.json": "JSON", "line.txt": "Text syntax" });
 
@@ -16,13 +17,14 @@ export function FileTab() {
   const design = useDesign();
   const [extension, setExtension] = useState("plimsoll.json");
   const isText = extension === "line.txt";
-  const text = useMemo(
-    () => (isText ? writeTextSyntax(design) : printDesignFile(withStoredProducts(design))),
-    [design, isText],
-  );
+  const { wording, isPending, problem } = useWording(design);
+  const text = useMemo(() => {
+    if (isText) return writeTextSyntax(design);
+    return isPending ? null : printOutgoingDesign(withStoredProducts(design), wording);
+  }, [design, isText, isPending, wording]);
   const note = isText
     ? `Reopens with the same results, but without positions. ${describeOmissions(design) ?? ""}`.trim()
-    : "Commit this file to Git to check its SLOs in CI.";
+    : (problem ?? "Commit this file to Git to check its SLOs in CI.");
   return (
     <>
       <div className={styles["options"]}>

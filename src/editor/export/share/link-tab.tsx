@@ -25,6 +25,7 @@ import { escapeXml } from "#src/io/svg/svg-text.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons } from "./share-buttons.tsx";
+import { useWording } from "./use-wording.ts";
 
 export function LinkTab() {
   const stored = useDesign();
@@ -38,7 +39,11 @@ export function LinkTab() {
     const whole = pruneViews({ ...stored, views });
     return withNotes ? whole : withoutNotes(whole);
   }, [stored, views, withNotes]);
-  const data = useMemo(() => (design.images.size > 0 ? null : packDesign(design, viewId)), [design, viewId]);
+  const { wording, isPending, problem } = useWording(design);
+  const data = useMemo(
+    () => (design.images.size > 0 ? null : packDesign(design, viewId, wording)),
+    [design, viewId, wording],
+  );
   const teamBaseUrl = configuredUrl ?? parseBaseUrl(enteredUrl);
   const baseUrl = teamBaseUrl ?? new URL(".", location.href).href;
   const link = `${baseUrl}${sharedHash}${data}`;
@@ -67,7 +72,9 @@ export function LinkTab() {
           }}
         />
       )}
-      {fitsInLink ? (
+      {isPending ? (
+        <p>Creating the link…</p>
+      ) : fitsInLink ? (
         <>
           <input
             className={styles["link"]}
@@ -98,8 +105,8 @@ export function LinkTab() {
         <SwitchField label="Include notes and rationale" checked={withNotes} onChange={setWithNotes} />
       </div>
       <ShareButtons
-        note="The link contains the whole design. Nothing is stored on a server."
-        disabled={!fitsInLink}
+        note={problem ?? "The link contains the whole design. Nothing is stored on a server."}
+        disabled={!fitsInLink || isPending === true}
         handlers={{
           "Copy embed code": copyHandler(embedCode, "the embed code"),
           "Copy link": copyHandler(link, "the link"),

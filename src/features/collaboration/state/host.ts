@@ -1,8 +1,9 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { type Change, diffDesigns, isEmpty } from "#src/core/design/change.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { definedFields, idsOf, keyBy } from "#src/core/util/collections.ts";
+import { definedFields, idsOf, isObject, keyBy } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { isEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -15,7 +16,9 @@ import {
   type ProposalRejection,
   type SyncMessageOf,
 } from "#src/features/collaboration/model/messages.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { createSharedUndo, mergeChange } from "./merge-change.ts";
+import { createOutbox } from "./outbox.ts";
 import { otherMembersOf, syncChannel, type Transport } from "./transport.ts";
 
 /** The host's record of a guest. The record remains after the guest disconnects. */
@@ -53,6 +56,17 @@ interface HostOptions {
   readonly persist?: (guestRecords: readonly GuestRecord[]) => void;
 }
 
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return isObject(value) ? Object.values(value).flatMap(stringsIn) : [];
+}
+
+/** Returns true if replaying the changes would reveal text that has since been deleted. */
+function hasOtherText(entries: readonly ChangeLogEntry[], snapshot: object): boolean {
+  const current = new Set(stringsIn(snapshot));
+  return stringsIn(entries).some((text) => !current.has(text));
+}
+
 /**
  * Starts the host side of the sync protocol. The host owns the design, orders all changes, and broadcasts them to
  * guests.
@@ -69,8 +83,9 @@ export function startHost(options: HostOptions): Host {
   if (guestRecords.size > 0) session.enableCollaboration(sharedUndo, "");
 
   const design = () => session.getDesign();
-  /** The design at the last published revision. */
-  let published = design();
+  const outbox = createOutbox(session.currentWording);
+  /** The design as the guests have it at the last revision. */
+  let published = outgoingDesign(design());
   /** Returns true if another tab has taken over editing the design. */
   const isReadOnly = () => !isEditable(session);
 
@@ -94,7 +109,13 @@ export function startHost(options: HostOptions): Host {
     if (guests.length > 0 && !isReadOnly()) channel.send({ type: "people", people });
   }
 
-  function publish(by: number, number: number, change: Change): void {
+  /** An empty change is sent only if it acknowledges a proposal. */
+  function publish(outgoing: Design, by = 0, number = 0, isAcknowledgment = false): void {
+    const { text, ...others } = diffDesigns(published, outgoing);
+    // The earlier lines can name what was deleted before a guest joined, and guests don't need them.
+    const change: Change = text ? { ...others, text: { before: {}, after: text.after } } : others;
+    published = outgoing;
+    if (isEmpty(change) && !isAcknowledgment) return;
     revision += 1;
     const entry = { revision, by, number, change };
     if (entries.push(entry) > maxRetainedChanges) entries.shift();
@@ -102,6 +123,8 @@ export function startHost(options: HostOptions): Host {
   }
 
   function handleHello(hello: SyncMessageOf<"hello">, member: string): void {
+    // No change was published before the first guest.
+    if (guestRecords.size === 0) published = outgoingDesign(design());
     const existing = [...guestRecords.values()].find(({ token }) => token === hello.token);
     const number = existing?.number ?? guestRecords.size + 1;
     const settled = Math.max(existing?.settled ?? 0, hello.settled);
@@ -116,11 +139,20 @@ export function startHost(options: HostOptions): Host {
       refusal,
     });
     broadcastRoster();
-    const missed = entries.filter((entry) => entry.revision > hello.revision);
-    const canReplay = hello.epoch === epoch && hello.revision + missed.length === revision;
-    const payload = canReplay ? { missed, design: null } : { missed: [], design: designToValue(design()) };
-    const people = [...roster.getState().people];
-    channel.send({ type: "state", epoch, revision, you: number, settled, refusal, people, ...payload }, { to: member });
+    function send(outgoing: Design): void {
+      publish(outgoing);
+      const snapshot = designToValue(outgoing);
+      const missed = entries.filter((entry) => entry.revision > hello.revision);
+      const isComplete = hello.epoch === epoch && hello.revision + missed.length === revision;
+      const canReplay = isComplete && !hasOtherText(missed, snapshot);
+      const payload = canReplay ? { missed, design: null } : { missed: [], design: snapshot };
+      const people = [...roster.getState().people];
+      channel.send(
+        { type: "state", epoch, revision, you: number, settled, refusal, people, ...payload },
+        { to: member },
+      );
+    }
+    outbox.add({ design: design(), refreshesWording: true, send });
   }
 
   function handleProposal({ number, change, isUndo }: Proposal, from: GuestRecord): void {
@@ -129,15 +161,16 @@ export function startHost(options: HostOptions): Host {
     const before = design();
     const { design: next, says: rejectionMessage } =
       from.right === "draw"
-        ? mergeChange(before, change, isUndo, kinds)
+        ? mergeChange(change.text ? outbox.withSharedWording(before) : before, change, isUndo, kinds)
         : { design: before, says: "Your change was reverted because you don't have edit access." };
     const refusal = rejectionMessage === null ? null : { number, says: rejectionMessage };
     saveGuest({ ...from, settled: number, refusal: refusal ?? from.refusal });
-    const diff = diffDesigns(before, next);
-    if (refusal === null || !isEmpty(diff)) publish(from.number, number, diff);
-    if (refusal !== null) channel.send({ type: "refused", refusal }, { to: from.member });
-    published = next;
-    session.applyRemoteChange(diff);
+    function send(outgoing: Design): void {
+      publish(outgoing, from.number, number, refusal === null);
+      if (refusal !== null) channel.send({ type: "refused", refusal }, { to: from.member });
+    }
+    outbox.add({ design: next, send });
+    session.applyRemoteChange(diffDesigns(before, next));
   }
 
   const announce = (to?: string) => !isReadOnly() && channel.send({ type: "holding" }, definedFields({ to }));
@@ -150,15 +183,14 @@ export function startHost(options: HostOptions): Host {
       if (message.type === "propose" && guest !== undefined) handleProposal(message.proposal, guest);
     }),
     session.onChange(() => {
-      const change = guestRecords.size === 0 ? {} : diffDesigns(published, design());
-      published = design();
-      if (!isEmpty(change)) publish(0, 0, change);
+      if (guestRecords.size > 0) outbox.add({ design: design(), send: publish });
     }),
     session.store.subscribe(
       ({ saveState }, before) => before.saveState.state === "read-only" && saveState !== before.saveState && announce(),
     ),
     transport.onMemberConnected(({ id }) => announce(id)),
     transport.onState(broadcastRoster),
+    outbox.close,
   ];
   broadcastRoster();
   announce();

@@ -5,6 +5,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { type BoxesById, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
 import { allDiagrams } from "../../all-diagrams.ts";
+import { outgoingDesign } from "../../outgoing-design.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
 import { diagramName } from "../../svg/view-labels.ts";
 import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
@@ -64,7 +65,7 @@ function writePage(input: ExportInput, index: number): string {
   const { shown, views, name } = input.design;
   const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
   const title = views.size > 0 ? diagramName(input.design) : name;
-  const source = shown ? { design: designToValue(shown.main) } : rest;
+  const source = shown ? { design: designToValue(outgoingDesign(shown.main)) } : rest;
   return [
     `<diagram id="design${index || ""}" name="${escapeAttribute(title)}"><mxGraphModel page="0"><root>`,
     index === 0 ? object("0", "", "", source, "<mxCell/>") : '<mxCell id="0"/>',

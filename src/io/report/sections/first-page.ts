@@ -1,7 +1,6 @@
 import { formatActionCost } from "#src/core/advice/lead-fix.ts";
 import { describeActionLimit } from "#src/core/advice/top-actions.ts";
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
@@ -11,6 +10,7 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import manifest from "../../../../package.json" with { type: "json" };
+import { printOutgoingDesign } from "../../outgoing-design.ts";
 import { type Block, type Blocks, caption, heading, lead, sizedTable, strong, text } from "../document.ts";
 import { estimateHeight } from "../estimate-height.ts";
 import { fontSizes, textArea } from "../page-layout.ts";
@@ -81,7 +81,7 @@ function titleBlocks({ design, report, writtenOn, whatIfEffects }: ReportContext
     authors.join(", "),
     writtenOn,
     `${formatMultiple(report.load)} peak load`,
-    `design ${checksum(printDesignFile(design)).slice(-8)}`,
+    `design ${checksum(printOutgoingDesign(design)).slice(-8)}`,
     `Plimsoll ${manifest.version}`,
   ];
   return [

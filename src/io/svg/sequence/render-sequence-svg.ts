@@ -2,11 +2,11 @@ import { palettes } from "#src/core/appearance/palette.ts";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { expandBox } from "#src/core/design/geometry/box.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { embedInSvg } from "../../embedded-design.ts";
+import { printOutgoingDesign } from "../../outgoing-design.ts";
 import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
 import type { RenderOptions } from "../render-svg.ts";
 import { backdropOf, svgRoot } from "../svg-root.ts";
@@ -55,5 +55,5 @@ export function renderSequenceSvg(design: Design, layout: SequenceLayout, option
     svgRect(panel, 6, `fill="none" stroke="${palette.containerLine}"`),
     "</svg>",
   ].join("\n");
-  return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+  return `${options.withSource ? embedInSvg(svg, printOutgoingDesign(design)) : svg}\n`;
 }

@@ -9,6 +9,7 @@ import { descending, excluding, groupBy, indexById, unique } from "#src/core/uti
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { type AnalyzedDesign, analyzeForEvaluation, connectedJourneys, roleOf } from "../evaluation/analyzed-design.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { fillsAny, sharedRoles } from "../evaluation/roles/shared-roles.ts";
@@ -29,7 +30,7 @@ export function designToQuestion(
   },
   droppedIds: readonly string[] = [],
 ): Result<{ readonly text: string; readonly misses: readonly string[] }, string> {
-  const design = withExplicitRates(withoutImages(request.design));
+  const design = withExplicitRates(withoutImages(outgoingDesign(request.design)));
   const analyzed = analyzeForEvaluation(design, []);
   const reports = analyzed === null ? [] : connectedJourneys(analyzed);
   if (analyzed === null || reports.length === 0) return fail("A question needs a journey with a rate and a route.");

@@ -1,7 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
@@ -9,6 +8,7 @@ import { ascending, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import {
   type Blocks,
   heading,
@@ -189,5 +189,5 @@ function renderDesignImage(
       : buildReportDiagram({ design, catalog, report, logos }, name);
   // Don't reuse the design report's SVG: it links nodes to a table that this report doesn't have.
   const svg = renderSvg(design, catalog, report, { ...svgOptions, logos, isSketch: report === null });
-  return { ...content, svg: embedInSvg(svg, printDesignFile(source)) };
+  return { ...content, svg: embedInSvg(svg, printOutgoingDesign(source)) };
 }

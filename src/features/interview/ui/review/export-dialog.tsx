@@ -1,11 +1,12 @@
 import { useState } from "react";
 import { useStore } from "zustand";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { errorMessageOf, valueOrNull } from "#src/core/util/result.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
+import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { showPrintPage } from "#src/editor/shared/print-preview.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
@@ -32,6 +33,7 @@ const reportExporters: Readonly<Record<string, (report: ReportDocument, title: s
 };
 
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
+  const session = useSessionCommands();
   const review = useReview();
   const { recording, analysis, failure, hidesLevel } = useStore(review.store);
   const [name, setName] = useState(candidateName(recording));
@@ -104,7 +106,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         <section>
           <h3>Final design</h3>
           <p>A regular design file, without the interview history.</p>
-          <Button onClick={() => download(fileName(title, "plimsoll.json"), printDesignFile(lastDesign(recording)))}>
+          <Button onClick={() => void downloadDesignFile(session, lastDesign(recording), title)}>
             Download design
           </Button>
         </section>

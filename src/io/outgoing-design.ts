@@ -1,0 +1,60 @@
+import { catalog } from "#library/catalog.ts";
+import { liveText } from "#src/core/appearance/live-tables.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import type { Annotation, Decision, Design, Table } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { parseZoneId } from "#src/core/design/ids.ts";
+import { type StoredText, textField } from "#src/core/design/text/stored-text.ts";
+import { allAnnotations, type View } from "#src/core/design/views/view.ts";
+import { maskImportHistory } from "./import/mask-import-history.ts";
+
+/**
+ * Returns a design as it can leave the author's storage: without the hidden copies of anything that was deleted or
+ * replaced. The stored design keeps those, so that undo is exact. No result changes.
+ * @param wording from `currentWording`. The stored text can be outdated, so it never leaves.
+ */
+export function outgoingDesign(stored: Design, wording?: StoredText): Design {
+  const { text: _text, newIds: _newIds, ...design } = stored;
+  const usedImages = new Set(allAnnotations(design).map(({ image }) => image));
+  return {
+    ...maskImportHistory(design),
+    ...textField(wording),
+    annotations: mapRecords(design.annotations, (annotation) => withCurrentRows(stored, annotation)),
+    decisions: filterTable(design.decisions, (decision) => hasSubjects(design, decision)),
+    views: mapRecords(design.views, (view) => withCurrentTables(stored, view)),
+    images: filterTable(design.images, ({ id }) => usedImages.has(id)),
+  };
+}
+
+export function printOutgoingDesign(stored: Design, wording?: StoredText): string {
+  return printDesignFile(outgoingDesign(stored, wording));
+}
+
+function filterTable<Item>(table: Table<Item>, isKept: (item: Item) => boolean): Table<Item> {
+  return new Map([...table].filter(([, item]) => isKept(item)));
+}
+
+/** The risk of a latency SLO lists its percentile among the IDs. */
+const percentilePattern = /^p[\d.]+$/;
+
+/** Returns false for the accepted risk of a deleted item, whose title and reason no pane shows. */
+function hasSubjects({ nodes, edges, journeys, entities }: Design, { accepts }: Decision): boolean {
+  return (accepts?.at ?? []).every((id) => {
+    if ([nodes, edges, journeys, entities].some((table) => table.has(id))) return true;
+    const zone = parseZoneId(id);
+    if (zone !== null) return zone.region === null || nodes.has(zone.region);
+    return percentilePattern.test(id);
+  });
+}
+
+/** A table can store the rows that it had when it was added. */
+function withCurrentRows(design: Design, annotation: Annotation): Annotation {
+  if (annotation.text === undefined) return annotation;
+  const text = liveText(design, catalog, annotation) ?? annotation.text;
+  return text === annotation.text ? annotation : { ...annotation, text };
+}
+
+function withCurrentTables(design: Design, view: View): View {
+  if (!view.annotations?.some(({ shows }) => shows)) return view;
+  return { ...view, annotations: view.annotations.map((annotation) => withCurrentRows(design, annotation)) };
+}
