@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -14,6 +15,7 @@ export function isPlanMet({ stuck, after }: InstancePlan): boolean {
 
 export function formatPlanSummary(design: Design, plan: InstancePlan): string {
   return writeText([
+    ...formatUnread(design).flatMap((line) => text(line)),
     ...text(`${formatSubject(design, plan.load)} with ${formatPercent(plan.headroom)} headroom per component`),
     ...text(`${describePlan(plan)}.`),
     ...capacityBlocks(design, plan),

@@ -114,8 +114,10 @@ export interface Analysis {
 }
 
 export interface Verdict {
-  /** Every SLO is met, the design is stable and not failing, and every loop ends. If false, `--check` exits with 1. */
+  /** All input was read, every SLO is met, nothing fails or is unstable, and loops end. If false, `--check` exits with 1. */
   readonly passed: boolean;
+  /** Set if input wasn't read: the paths of local modules and manifests, and the IDs of components with a lost rate. */
+  readonly unread?: Readonly<{ sources: readonly string[]; rates: readonly string[] }>;
   /** Demand exceeds a capacity or a vendor quota, or a journey completes no requests. */
   readonly overloaded: boolean;
   /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */
@@ -140,10 +142,7 @@ export interface Verdict {
   /** How many components get traffic, and the IDs of the others. If `isPartial` is true, `--strict` exits with 1. */
   readonly coverage: Readonly<{ reached: number; total: number; unreached: readonly string[]; isPartial: boolean }>;
   readonly slos: readonly {
-    /**
-     * `target` and `actual` are in milliseconds (latency), a fraction of requests (availability), or US dollars per
-     * month (budget).
-     */
+    /** `target` and `actual` are in ms (latency), a fraction of requests (availability), or US dollars/month (budget). */
     readonly type: "latency" | "availability" | "budget";
     readonly journey?: string;
     readonly percentile?: number;

@@ -1,6 +1,8 @@
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { describeScalingPlan, describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
 import type {
   ScalingOptions,
@@ -27,6 +29,7 @@ export function checkScalingLoad({ load = 1 }: ScalingOptions): void {
 export function isScalingPlanMet(plan: ScalingPlan): boolean {
   return (
     plan.stop === null &&
+    plan.steps.every(({ design }) => findUnread(design) === null) &&
     plan.steps.every(
       (step) =>
         ["instances", "architecture"].includes(step.change.type) && describeStep(step, plan).overBudget === null,
@@ -112,6 +115,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
   });
   const stop = describeStop(plan, today);
   return [
+    ...formatUnread(design).flatMap((line) => wrapLine("", line, width)),
     ...wrapLine("", `Scaling plan for ${design.name} (utilization target: ${formatPercent(1 - plan.headroom)})`, width),
     ...wrapLine("", describeScalingPlan(plan), width),
     ...steps,

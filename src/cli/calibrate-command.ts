@@ -4,6 +4,7 @@ import { formatCalibration, formatReadings } from "#src/api/calibration-summary.
 import { DesignError } from "#src/api/design-error.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { isMatch } from "#src/core/calibration/format-comparison.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
@@ -54,6 +55,6 @@ export async function calibrateFile(
     if (out !== undefined) writeDesign(file, out, printDesignFile(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
     else print(json ? formatJson(report) : summary);
-    return exitCodeFor(check && !isFitted);
+    return exitCodeFor(check && (!isFitted || findUnread(original) !== null));
   });
 }

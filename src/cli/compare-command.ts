@@ -4,7 +4,7 @@ import { analysisOf } from "#src/api/results.ts";
 import { findIdledNodes } from "#src/core/comparison/comparison-headline.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
-import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
+import { buildComparison, isInconclusive, isRegression } from "#src/io/report/build-comparison.ts";
 import { isFolder } from "#src/mcp/find-input-files.ts";
 import { exitCodeFor } from "./cli-errors.ts";
 import { compareEnvironments } from "./compare-environments.ts";
@@ -39,6 +39,7 @@ export async function compare(oldFile: string, newFile: string, options: Compare
   const idled = nodeNames(after.design, findIdledNodes(before, after)).join(", ");
   if (idled && strict) printToStderr(`${newFile}: error: No traffic reaches ${idled}. Reconnect or remove each.`);
   else if (idled && check) printToStderr(`${newFile}: warning: No traffic reaches ${idled}. --strict fails on this.`);
-  const fails = isRegression(before, after) || scope?.hasRegression || (strict && idled !== "");
+  const fails =
+    isRegression(before, after) || isInconclusive(before, after) || scope?.hasRegression || (strict && idled !== "");
   return exitCodeFor((check || strict) && fails);
 }

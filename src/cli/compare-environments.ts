@@ -2,12 +2,13 @@ import { catalog } from "#library/catalog.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { findIdledNodes } from "#src/core/comparison/comparison-headline.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import { findPage, rankEnvironment } from "#src/io/import/pages.ts";
-import { type ComparisonScope, isRegression } from "#src/io/report/build-comparison.ts";
+import { type ComparisonScope, isInconclusive, isRegression } from "#src/io/report/build-comparison.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { openInput } from "./read-design.ts";
 
@@ -36,10 +37,18 @@ export async function compareEnvironments(
       notes.push(`Environment ${page} was ${oldNames.includes(page) ? "removed" : "added"}`);
       continue;
     }
+    const isChecked = flags.page === undefined && rankEnvironment(page) <= 0;
     const designs = [];
+    let isLatestUnread = false;
     for (const { file } of versions) {
       const { opened } = await openInput(file, { ...flags, page });
       if (opened.ok) designs.push({ ...opened.value.design, name: page });
+      isLatestUnread = opened.ok ? findUnread(opened.value.design) !== null : opened.problem.unreadSource !== undefined;
+    }
+    if (isLatestUnread) {
+      hasRegression ||= isChecked;
+      notes.push(`Environment ${page} can't be read in full (see --page ${page})`);
+      continue;
     }
     if (designs.length === 2 && unique(designs.map((design) => printDesignFile(design))).length === 1) continue;
     const [before, after] = designs.map((design) => ({ design, catalog, report: analysisOf(design) }));
@@ -48,8 +57,11 @@ export async function compareEnvironments(
       continue;
     }
     const { changes } = compareDesigns({ before, after, catalog });
-    const isWorse = isRegression(before, after) || (flags.strict === true && findIdledNodes(before, after).length > 0);
-    const fails = flags.page === undefined && rankEnvironment(page) <= 0 && isWorse;
+    const isWorse =
+      isRegression(before, after) ||
+      isInconclusive(before, after) ||
+      (flags.strict === true && findIdledNodes(before, after).length > 0);
+    const fails = isChecked && isWorse;
     hasRegression ||= fails;
     if (changes.length > 0)
       notes.push(`Environment ${page} changed${fails ? " and now fails" : ""} (see --page ${page})`);

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
@@ -112,7 +113,7 @@ async function evaluateDesign(
     print([...assumed, ...verdicts].join("\n"));
   }
   // The CLI is not interactive, so a condition that fails on the assumed role or rate doesn't pass the check.
-  return results.some(({ result }) => result.holds === false || result.unclear);
+  return findUnread(typed) !== null || results.some(({ result }) => result.holds === false || result.unclear);
 }
 
 export async function createQuestion(file: string, out: string, force: boolean): Promise<void> {

@@ -12,6 +12,7 @@ import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { errorCodeOf, type Result } from "#src/core/util/result.ts";
 import { type OpenedDesign, type OpenFailure, toOpenedDesign } from "#src/io/files/opened-design.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
@@ -89,6 +90,7 @@ async function readWithSource(file: string, flags: ReadFlags) {
   const { notes, imported } = opened.value;
   const design = flags.asStored ? opened.value.design : withCurrentProducts(opened.value.design);
   recordReadWarnings(design, opened.value);
+  for (const line of formatUnread(design)) printToStderr(`${file}: ${line}`);
   if (imported !== undefined) {
     const hasTraffic = [...design.journeys.values()].some(({ ratePerSecond, users }) => ratePerSecond ?? users);
     const hint =

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -166,4 +166,18 @@ it("shows enough digits to tell a narrowly missed availability from its SLO", as
   const report = (await library.report(file, { as: "markdown", full: true })).replaceAll("\\", "");
   expect(report).toMatch(/101% \(8\.9\sh of 8\.8\sh per year\)/);
   expect(report).not.toMatch(/\| buy \|.*\| 99\.9% \|/);
+});
+
+it("fails each check of a healthy design with an unread rate", async () => {
+  const healthy = save(shop({}));
+  const file = JSON.parse(readFileSync(healthy, "utf8"));
+  file.nodes[0].unreadRate = true;
+  const path = `${healthy}.unread.json`;
+  writeFileSync(path, JSON.stringify(file));
+  const options = { load: 1, headroom: 0.3, check: true, out: `${path}.md`, force: true };
+  expect(await analyze(path, options, () => {})).toBe(1);
+  expect(await plan(path, options, () => {})).toBe(1);
+  expect(await plan(path, { ...options, steps: true }, () => {})).toBe(1);
+  expect(await compare(path, path, options)).toBe(1);
+  expect(await compare(path, healthy, options)).toBe(0);
 });

@@ -4,8 +4,10 @@ import { hasQuestion } from "#src/api/parse-question.ts";
 import { formatSubject } from "#src/api/prepare.ts";
 import { whatIfFormat } from "#src/api/results.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { definedFields, excluding } from "#src/core/util/collections.ts";
 import {
   describeConsequence,
@@ -33,9 +35,11 @@ interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions, OutputFlags {
 
 /** Answers the question in the options, or else prints the impact of each outage. Returns the exit code. */
 export async function printWhatIf(file: string, options: WhatIfCommandOptions): Promise<number> {
-  const isBad = await withDesign(file, options, (design) =>
-    hasQuestion(options) ? printAnswer(design, options) : printOutages(file, design, options),
-  );
+  const isBad = await withDesign(file, options, (design) => {
+    if (!options.json) for (const line of formatUnread(design)) print(line);
+    const fails = hasQuestion(options) ? printAnswer(design, options) : printOutages(file, design, options);
+    return fails || findUnread(design) !== null;
+  });
   return exitCodeFor(options.check && isBad);
 }
 

@@ -6,12 +6,18 @@ import type { Repository } from "#src/io/files/read-files.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
 import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
 import { isGenericName, isTerraformPath } from "#src/io/import/paths.ts";
-import { folderLimits, isIgnoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
+import {
+  folderLimits,
+  isIgnoredFolder,
+  maxFileBytes,
+  maxReferencedBytes,
+  otherSourceFile,
+} from "#src/io/import/size-limits.ts";
 import { isWithin } from "./file-access.ts";
 import { openRepository } from "./open-repository.ts";
 
 /** Limits on the files that the user didn't name. */
-const limits = { depth: 5, entries: 20_000, referencedBytes: 5_000_000 };
+const limits = { depth: 5, entries: 20_000 };
 
 /** Most images and pages embed no diagram, and reading them all would be slow. */
 const plainMedia = /(?<!\.(?:drawio|dio|excalidraw))\.(?:png|svg|html)$/i;
@@ -93,8 +99,8 @@ export function findInputFiles(
   return {
     files: files.map((file) => ({ ...file, projectName })),
     notice: isTruncated ? truncationNotice : null,
-    readNearby: (path) => (isAbsolute(path) ? undefined : readRegular(resolve(root, path), limits.referencedBytes)),
-    repository: openRepository(root, (path) => readRegular(path, limits.referencedBytes, true), isAllowed),
+    readNearby: (path) => (isAbsolute(path) ? undefined : readRegular(resolve(root, path), maxReferencedBytes)),
+    repository: openRepository(root, (path) => readRegular(path, maxReferencedBytes, true), isAllowed),
   };
 }
 

@@ -7,6 +7,7 @@ import { recordReadWarnings } from "#src/api/read-warnings.ts";
 import type { ImportOptions } from "#src/api/types.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { once } from "#src/core/util/once.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
 import { identifyFile } from "#src/io/files/identify-file.ts";
@@ -124,9 +125,10 @@ export function withIds<Args extends object>({ nodes, journeys, scenarios }: Des
   return { ...args, ...Object.fromEntries(ids) };
 }
 
-/** Returns the lines that start a response: the file's fingerprint and the notes. */
-export function formatLoadNotes({ fingerprint, messages }: LoadedDesign): readonly string[] {
-  return fingerprint === undefined ? messages : [`File fingerprint: ${fingerprint}`, ...messages];
+/** Returns the lines that start a response: unread input, the file's fingerprint, and the notes. */
+export function formatLoadNotes({ design, fingerprint, messages }: LoadedDesign): readonly string[] {
+  const file = fingerprint === undefined ? [] : [`File fingerprint: ${fingerprint}`];
+  return [...formatUnread(design), ...file, ...messages];
 }
 
 /** The keys and allowed values of the design file format, which reveal nothing about a file. */

@@ -12,13 +12,14 @@ export function openRepository(
   folder: string,
   readFile: (absolutePath: string) => Uint8Array | undefined,
   isAllowed: PathCheck,
+  home: string = homedir(),
 ): Repository {
   const start = once(() => realpathSync(folder));
   const root = once(() => findRoot(start(), isAllowed));
   function access<Output>(path: string, operation: (absolutePath: string) => Output): Output | undefined {
     try {
       const target = resolve(start(), path);
-      const boundary = root() ?? boundaryWithoutRepository(start(), path);
+      const boundary = root() ?? boundaryWithoutRepository(start(), path, home);
       return isAllowed(target) && isWithin(boundary, target) ? operation(target) : undefined;
     } catch {
       // The reader reports what it lacks.
@@ -44,9 +45,9 @@ function findRoot(folder: string, isAllowed: PathCheck): string | null {
 }
 
 /** An unpacked archive has no marked root, so a path can climb to any folder that could be a project's. */
-function boundaryWithoutRepository(start: string, path: string): string {
+function boundaryWithoutRepository(start: string, path: string, home: string): string {
   const climb = path.split("/").filter((segment) => segment === "..");
   const ancestor = resolve(start, climb.join(sep));
-  const isTooWide = dirname(ancestor) === ancestor || isWithin(ancestor, homedir());
+  const isTooWide = dirname(ancestor) === ancestor || isWithin(ancestor, home);
   return isTooWide ? start : ancestor;
 }

@@ -15,7 +15,7 @@ const records = (properties: Readonly<Record<string, object>>) => ({ type: "arra
 
 const componentId = field("string", "Component ID");
 const monthlyCost = nullableNumber("US dollars per month. Null if nothing has a price.");
-const passed = field("boolean", "True if the design meets every SLO and isn't overloaded or failing");
+const passed = field("boolean", "True if the design was fully read, meets every SLO, and isn't overloaded or failing");
 const isPartial = field("boolean", "True if traffic misses much of the design");
 const fingerprint = field("string", 'Pass it in "replaces" to overwrite the file');
 const journey = {

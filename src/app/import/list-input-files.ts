@@ -36,8 +36,7 @@ async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?
         if (!isIgnoredFolder(entry.name, folder.name)) pending.push({ folder: entry, prefix: `${path}/` });
         continue;
       }
-      const isRelevant = [relevantFiles, otherSourceFile, configFile].some((names) => names.test(entry.name));
-      const file = isRelevant && !ignoredFiles.test(entry.name) ? await openEntry(entry) : null;
+      const file = isRelevant(entry.name) ? await openEntry(entry) : null;
       if (file === null) continue;
       bytes += file.size;
       if (files.length === folderLimits.files || bytes > folderLimits.bytes) return { files, notice: truncationNotice };
@@ -50,6 +49,19 @@ async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?
     }
   }
   return { files, notice: null };
+}
+
+function isRelevant(name: string): boolean {
+  return [relevantFiles, otherSourceFile, configFile].some((names) => names.test(name)) && !ignoredFiles.test(name);
+}
+
+/** Lists the relevant files from the folder picker, with the paths that a drop of the folder gives. */
+export function listPickedFolder(files: readonly File[]): readonly ChosenFile[] {
+  return files.flatMap((file) => {
+    const [folderName = "", ...segments] = file.webkitRelativePath.split("/");
+    const isListed = isRelevant(file.name) && !segments.includes("node_modules");
+    return isListed ? { path: segments.join("/"), file, folderName } : [];
+  });
 }
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;

@@ -18,6 +18,7 @@ import { titleIn } from "#src/io/with-wording.ts";
 import styles from "../application.module.css";
 import { currentSession } from "../services.ts";
 import workerUrl from "../workers/import.worker.ts?worker&url";
+import { askForParentFolder } from "./ask-for-parent-folder.tsx";
 import { findUpdateTarget } from "./find-update-target.ts";
 import type { ImportHost, ImportInput } from "./import-host.ts";
 import { listInputFiles } from "./list-input-files.ts";
@@ -52,13 +53,22 @@ export async function runImport(input: ImportInput, host: ImportHost): Promise<v
 
   let isEngineInUse = false;
   try {
-    const [{ files, notice }, target] = await Promise.all([
+    const [listed, target] = await Promise.all([
       listInputFiles({ ...input, files: others }, abort.signal),
       findUpdateTarget(),
     ]);
     if (abort.signal.aborted) return;
+    let { files } = listed;
     if (files.length === 0) return showError(name, <p>It has no design, diagram, deployment, or trace files.</p>);
-    const read = await engine.call("read", { files, openDesign: target?.editableDesign() ?? null });
+    const readFiles = () => engine.call("read", { files, openDesign: target?.editableDesign() ?? null });
+    let read = await readFiles();
+    while (read.ok && !abort.signal.aborted) {
+      const reply = await askForParentFolder(host, files, read.value, hideProgress);
+      if (reply === "cancel") return;
+      if (reply === "continue") break;
+      files = reply;
+      read = await readFiles();
+    }
     if (!read.ok) return showError(name, <p>{describeWorkerFailure(read.problem)}</p>);
 
     if (abort.signal.aborted) return;
@@ -88,7 +98,7 @@ export async function runImport(input: ImportInput, host: ImportHost): Promise<v
       engine,
       summary: graph.summary,
       files: files.filter(({ path }) => !openedPaths.has(path)),
-      notice,
+      notice: listed.notice,
       // Opening a design closes the one that the import could have updated.
       target: openedPaths.size === 0 ? target : null,
     });

@@ -8,6 +8,7 @@ import type { PreviewImage, SourceSummary } from "#src/editor/import/import-engi
 import { type BuiltImport, buildImport } from "#src/io/import/build-import.ts";
 import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
+import { isAbove } from "#src/io/import/paths.ts";
 import { matchesDesign } from "#src/io/import/update-design.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 
@@ -16,6 +17,7 @@ export function summarizeSource(source: ImportSource, openDesign: Design | null)
     formats: source.formats,
     folderName: source.folderName,
     paths: unique(source.files.map(({ path }) => path)),
+    unreadSource: source.graph.unreadSources?.find(isAbove) ?? source.graph.unreadSources?.[0],
     pages: source.graph.pages,
     matchesOpenDesign: openDesign !== null && matchesDesign(source, openDesign),
   };

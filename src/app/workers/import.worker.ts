@@ -4,9 +4,11 @@ import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
 import { type InputFile, identifyFile } from "#src/io/files/identify-file.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
+import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
 import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import { baseName } from "#src/io/import/paths.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
+import { nearbyRepository } from "./nearby-repository.ts";
 
 type Handlers = {
   readonly [Name in keyof ImportRequests]: (
@@ -32,7 +34,8 @@ const handlers: Handlers = {
   async read({ files, openDesign, ...options }) {
     const inputs: InputFile[] = [];
     const outcomes: FileOutcome[] = [];
-    for (const { file, ...input } of files) {
+    for (const { file, origin, ...input } of files) {
+      if (origin !== undefined) continue;
       const problem = checkFileSize(file.size);
       const bytes = new Uint8Array(await (problem === null ? file : file.slice(0, sampleBytes)).arrayBuffer());
       if (problem === null) inputs.push({ ...input, bytes, keepsWording: true });
@@ -42,11 +45,17 @@ const handlers: Handlers = {
       }
     }
     // A file that's chosen on its own has no folder, so only its name can match a reference to it.
-    const readNearby = (path: string) =>
-      inputs.find((input) => input.isFromFolder !== true && input.path === baseName(path))?.bytes;
+    const readNearby = (path: string) => {
+      const name = baseName(path);
+      // Every base has a file with the same name as its overlay's.
+      if (kustomizationNames.includes(name)) return undefined;
+      return inputs.find((input) => input.isFromFolder !== true && input.path === name)?.bytes;
+    };
+    const repository = nearbyRepository(files);
     for (const outcome of await readFilesOnDemand(inputs, {
       ...options,
       readNearby,
+      ...(repository && { repository }),
       current: openDesign ?? undefined,
     })) {
       if (outcome.type === "graph") {

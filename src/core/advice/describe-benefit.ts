@@ -13,6 +13,7 @@ import {
 import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import type { ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { listMetricChanges, type MetricChange } from "#src/core/risks/metric-changes.ts";
@@ -36,8 +37,8 @@ export function describeBenefit(design: Design, risks: readonly Risk[], change: 
 }
 
 function verdictChange(design: Design, { before, after }: ReportChange): string | null {
-  if (before.verdict.passed) return null;
-  if (after.verdict.passed && after.verdict.slos.length > 0) return formatVerdict(design, after);
+  if (passesAsRead(before.verdict)) return null;
+  if (passesAsRead(after.verdict) && after.verdict.slos.length > 0) return formatVerdict(design, after);
   if (before.verdict.unboundedLoopEdge !== undefined) return "Ends the loop";
   if (before.verdict.overloaded) return after.verdict.overloaded ? null : "Ends the overload";
   return before.verdict.collapse !== undefined && after.verdict.collapse === undefined

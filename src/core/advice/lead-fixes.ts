@@ -8,6 +8,7 @@ import { formatVerdict } from "#src/core/metrics/text/format-verdict.ts";
 import { leadSentence, needsFix, overloadedComponents } from "#src/core/metrics/text/lead-sentence.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import { ascending, findById, joinNonEmpty, runToEnd } from "#src/core/util/collections.ts";
 import { formatUtilization, inSentence } from "#src/core/util/format.ts";
@@ -30,7 +31,7 @@ const maxFixes = 3;
 export function leadFixes(state: SolvedState, shown = refineMetrics(state).metrics()): readonly LeadFix[] {
   if (!needsFix(shown)) return [];
   const { node } = leadSentence(state.design, shown);
-  const lacksCapacity = node !== null && (shown.verdict.overloaded || shown.verdict.passed);
+  const lacksCapacity = node !== null && (shown.verdict.overloaded || passesAsRead(shown.verdict));
   const fixes = lacksCapacity ? componentFixes(state, node) : [];
   if (fixes.length > 0) return fixes;
   // Other failures take the fixes of their risks, which are too slow to find for every overload.
@@ -94,7 +95,7 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
       next === undefined ? formatVerdict(changed, after) : `${nodeName(changed, next)} stays overloaded`;
     const notes = [
       others.length > 0 && `Also: ${formatNameList(others.map(inSentence), 3)}.`,
-      !after.verdict.passed && `${remaining}.`,
+      !passesAsRead(after.verdict) && `${remaining}.`,
       ...runToEnd(describeWorsenedAnswers(state, changed)),
     ];
     const title = joinNonEmpty(
@@ -106,7 +107,7 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
   }
   // Queued writes change what a response promises, so a lower price doesn't make them the first choice.
   const isCompromise = type === "queue" || exceedsTarget(utilization);
-  const shortfall = 4 * overloaded.length + 2 * Number(!after.verdict.passed) + Number(isCompromise);
+  const shortfall = 4 * overloaded.length + 2 * Number(!passesAsRead(after.verdict)) + Number(isCompromise);
   return { shortfall, monthlyCost, describe };
 }
 

@@ -12,6 +12,7 @@ import { missedSlos, sloUsage } from "#src/core/metrics/text/format-verdict.ts";
 import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { isMarginalRate } from "#src/core/risks/evaluation/user-impact.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { ascending, excluding, joinNonEmpty, runToEnd, sumBy } from "#src/core/util/collections.ts";
@@ -69,7 +70,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
     actions.push({ ...action, monthlyCost: null, edits: [] });
   };
   while (actions.length < maxActions) {
-    const isFailing = !current.shown.verdict.passed && !isStuck;
+    const isFailing = !passesAsRead(current.shown.verdict) && !isStuck;
     if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
     if (actions.length === maxActions) break;
     const step = isFailing
@@ -168,7 +169,7 @@ function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudge
   const { catalog, report: before } = base;
   const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits, isOneOff: true }, before.load) : null;
   // A passing design usually takes the first proposal, so finding max throughput now saves a second report.
-  if (before.verdict.passed) while (variant?.analysis.advanceLoadSearch() === false);
+  if (passesAsRead(before.verdict)) while (variant?.analysis.advanceLoadSearch() === false);
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
   const { analysis, load, report } = variant;
   const complete = once(() =>
@@ -185,7 +186,7 @@ function bestCorrections(state: SolvedState, shown: AnalysisReport, budget: Vari
     const step = tryProposal(state, proposal, budget);
     if (step === null) continue;
     const after = step.variant.report();
-    if (after.verdict.passed || (isCloserToPassing(after, before) && !missesMainCause({ before, after })))
+    if (passesAsRead(after.verdict) || (isCloserToPassing(after, before) && !missesMainCause({ before, after })))
       steps.push(step);
   }
   const costOf = ({ variant }: Step): number => variant.report().cost.monthlyTotal ?? 0;

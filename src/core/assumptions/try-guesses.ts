@@ -1,4 +1,5 @@
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { descending, getOrCreate, indexById } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
@@ -110,5 +111,5 @@ function hasDifferentVerdict({ report }: SolvedState, trial: Variant): boolean {
   if (parts.some(isOverCapacity) !== nodes.some(isOverCapacity)) return true;
   if (isSaturated || verdict.slos.length === 0) return false;
   // An SLO that was too expensive to evaluate counts as missed, which only another report reproduces.
-  return (omitted === undefined ? trial.passes() : trial.report().verdict.passed) !== verdict.passed;
+  return (omitted === undefined ? trial.passes() : passesAsRead(trial.report().verdict)) !== passesAsRead(verdict);
 }

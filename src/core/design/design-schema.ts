@@ -171,6 +171,8 @@ export const nodeSchema = recordOf({
   settings: v.exactOptional(freeSettings),
   guessed: v.exactOptional(rulesByName),
   unconfirmed: v.exactOptional(choice(["rate", "caller"])),
+  unreadRate: v.exactOptional(flag),
+  unreadSources: v.exactOptional(listOf(label, limits.unreadSources)),
   traits: v.exactOptional(traitsSchema("nodes")),
   ranges: v.exactOptional(rangesByName),
   measurements: v.exactOptional(nodeMeasurementsSchema),

@@ -155,6 +155,10 @@ export interface DesignNode extends Provenance, Style<"textSize" | "align" | "da
   readonly guessed?: Guesses;
   /** An import guessed how much of the traffic starts here, or found no caller. */
   readonly unconfirmed?: "rate" | "caller";
+  /** A rate that was typed for this component has no effect. */
+  readonly unreadRate?: boolean;
+  /** The local modules and manifests that this component's import couldn't read. */
+  readonly unreadSources?: readonly string[];
   readonly traits?: Traits;
   readonly ranges?: Ranges;
   readonly measurements?: readonly Measurement[];

@@ -4,6 +4,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { capitalize, formatMultiple, formatNumber, formatPercent, UNIT_SPACE } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { formatTotal } from "#src/core/util/format-total.ts";
@@ -69,7 +70,7 @@ export function headlineTiles(design: Design, report: HeadlineReport, selectedJo
   if (report.isUnsolved === true) return { ...emptyTiles("Not computed"), throughput, cost };
   const { coverage, failing, overloaded } = report.verdict;
   // A check mark would vouch for a number that leaves out failed requests or idle components.
-  const isIncomplete = coverage.isPartial || failing !== undefined || overloaded;
+  const isIncomplete = coverage.isPartial || report.verdict.unread !== undefined || failing !== undefined || overloaded;
   const qualify = (tile: MetricTile): MetricTile =>
     tile.status === "met" ? { ...tile, status: isIncomplete ? "info" : passingStatus(report.verdict) } : tile;
   return {
@@ -117,15 +118,20 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
     unit,
     description: `${cause} ${describeLimitWithoutScaling(design, report)}`.trimEnd(),
   };
-  const { coverage, failing, overloaded, passed } = report.verdict;
+  const { coverage, failing, overloaded, unread } = report.verdict;
   if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   const ratio = maxLoad / load;
   // The epsilon keeps floating-point error from rounding 45% down to 44%.
   const percent = Math.floor((ratio - 1) * 100 + 1e-6);
   if (ratio < 1) {
-    return { ...tile, status: passed ? "near" : "missed", detail: `${Math.max(1, -percent)}% below ${atLoad} load` };
+    return {
+      ...tile,
+      status: passesAsRead(report.verdict) ? "near" : "missed",
+      detail: `${Math.max(1, -percent)}% below ${atLoad} load`,
+    };
   }
   if (failing !== undefined) return { ...tile, status: "missed", detail: `Requests fail at ${atLoad}` };
+  if (unread) return { ...tile, status: "near", detail: "Incomplete input" };
   if (coverage.isPartial) return { ...tile, status: "near", detail: capitalize(formatCoverage(coverage)) };
   if (loadLimit === null) return { ...tile, status: "met", detail: `No limit up to ${formatMultiple(maxLoad)}` };
   const step = percent >= 10 && throughputDigits(report, rate) === estimateDigits ? 5 : 1;

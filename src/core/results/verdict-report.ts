@@ -38,9 +38,28 @@ export interface Coverage {
 /** The timeout that fails the most requests of a journey. `caller` and `callee` are node IDs. */
 export type FailingTimeout = Readonly<{ caller: string; callee: string; ms: number }>;
 
+/** Input that the results leave out. */
+export interface Unread {
+  /** The paths of local modules and manifests. */
+  readonly sources: readonly string[];
+  /** The IDs of the nodes whose typed rate has no effect. */
+  readonly rates: readonly string[];
+}
+
+/**
+ * True if every SLO is met, the design isn't overloaded, failing, or about to collapse, and no calls loop forever. Fixes
+ * and questions aim for this, because they can't supply unread input.
+ */
+export function passesAsRead(verdict: Omit<Verdict, "passed">): boolean {
+  const { overloaded, failing, unboundedLoopEdge, collapse, slos } = verdict;
+  const isStable = failing === undefined && unboundedLoopEdge === undefined && collapse === undefined;
+  return !overloaded && isStable && slos.every(({ met }) => met);
+}
+
 export interface Verdict {
-  /** True if every SLO is met, the design isn't overloaded, failing, or about to collapse, and no calls loop forever. */
+  /** True if `passesAsRead` is, and nothing is unread. */
   readonly passed: boolean;
+  readonly unread?: Unread;
   /** Demand exceeds a capacity or quota, or a journey completes no requests. This fails the check even without SLOs. */
   readonly overloaded: boolean;
   /** ID of an edge that closes an infinite loop. The metrics then count one iteration of the loop. */

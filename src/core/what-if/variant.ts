@@ -22,7 +22,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { minStableSeconds } from "#src/core/results/verdict-report.ts";
+import { minStableSeconds, passesAsRead } from "#src/core/results/verdict-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";
@@ -64,7 +64,7 @@ export interface Variant {
   /** By node index. */
   loads(): readonly NodeLoad[];
   cost(): CostReport;
-  /** Equals `report().verdict.passed`, but builds the report only for a close call. */
+  /** Equals `passesAsRead(report().verdict)`, but builds the report only for a close call. */
   passes(): boolean;
   /** It has no risks or paths, and no max throughput if that takes a search. */
   report(): AnalysisReport;
@@ -176,7 +176,9 @@ function createVariant(design: Design, analysis: PreparedAnalysis, load: number)
       if (mean === null) return costOf(compiled, solution());
       return costOf(mean.compiled, solveModel({ ...mean.prepared, usesMoments: true }, load, { details: false }));
     }),
-    passes: once(() => stageBudget(prepared).run(() => clearVerdict(variant)) ?? variant.report().verdict.passed),
+    passes: once(
+      () => stageBudget(prepared).run(() => clearVerdict(variant)) ?? passesAsRead(variant.report().verdict),
+    ),
     report: once(() => reportAt(analysis, load, reportOptions)),
   };
   return variant;

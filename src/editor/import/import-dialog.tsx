@@ -5,6 +5,7 @@ import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { describeUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -49,6 +50,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
   const scope = useId();
   if (built === null) return null;
   const { design } = built;
+  const unread = describeUnread(design);
   // An answer replaces the row about the guessed entry.
   const hasEntry = given.some(({ question }) => question.id.startsWith("entry:"));
   const preview = { ...built.preview, guessed: built.preview.guessed.filter(({ id }) => !hasEntry || id !== "client") };
@@ -119,6 +121,11 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
       </div>
       <div className={styles["side"]}>
         {error !== null && <Banner tone="over">{error}</Banner>}
+        {unread !== null && (
+          <Banner tone="near" title={unread.title}>
+            {unread.detail}
+          </Banner>
+        )}
         {notice !== null && <Banner tone="near">{notice}</Banner>}
         {offer !== null && (
           <div className={styles["target"]}>

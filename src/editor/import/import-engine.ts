@@ -14,12 +14,16 @@ export interface ChosenFile {
   readonly file: File;
   readonly isFromFolder?: boolean;
   readonly folderName?: string;
+  /** Set for a file of a parent folder, which is read only if it's referenced: the import's path in that folder. */
+  readonly origin?: string;
 }
 
 /** Describes the files of another tool. Their text can contain secrets, so it stays in the worker. */
 export interface SourceSummary extends Pick<ImportSource, "formats" | "folderName"> {
   /** The files that were read, starting with the main one. */
   readonly paths: readonly string[];
+  /** The path of the first local module or manifest that is missing. */
+  readonly unreadSource?: string | undefined;
   readonly pages: ImportedGraph["pages"];
   /** True if the open design came from this source, or if the source is traces of it. */
   readonly matchesOpenDesign: boolean;

@@ -1,6 +1,15 @@
 /** Opens the browser's file picker. Any file can be selected, because formats are detected from the content. */
 export function chooseFiles(onChoose: (files: readonly File[]) => void): void {
-  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
+  openPicker({ multiple: true }, onChoose);
+}
+
+function openPicker(options: Partial<HTMLInputElement>, onChoose: (files: readonly File[]) => void): void {
+  const input = Object.assign(document.createElement("input"), { type: "file", ...options });
   input.addEventListener("change", () => onChoose([...(input.files ?? [])]));
   input.click();
+}
+
+/** Opens the browser's folder picker. Each file's `webkitRelativePath` starts with the folder's name. */
+export function chooseFolder(onChoose: (files: readonly File[]) => void): void {
+  openPicker({ webkitdirectory: true }, onChoose);
 }

@@ -12,6 +12,7 @@ import { applyCallerSizes } from "./apply-sizes.ts";
 import { buildEdges } from "./build-edges.ts";
 import { type BuiltNode, buildNodes, type Layer, warnIfShortened } from "./build-nodes.ts";
 import type { ImportChoices } from "./import-preview.ts";
+import { markUnreadSources } from "./mark-unread-sources.ts";
 import { withRouteIds } from "./measured-routes.ts";
 import { mergeEdges } from "./merge-edges.ts";
 import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
@@ -59,7 +60,8 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
     const from = link && formatOrigin(link.connection.key, link.connection.at, layer.mainFile);
     return link && from && !isReused(edge, link) ? [{ edge: { ...edge, from }, link }] : [];
   });
-  const { design, links } = mergeEdges(mergeNodes(layer, nodes, isOwn), edges, layer, isOwn);
+  const withNodes = markUnreadSources(mergeNodes(layer, nodes, isOwn), nodes, layer, isOwn);
+  const { design, links } = mergeEdges(withNodes, edges, layer, isOwn);
   const graph = { ...layer.graph, journeys: withRouteIds(layer.graph.journeys ?? [], design, links) };
   const merged = mergeJourneys(mergeViews(design, nodes, layer), journeyIds, nodes, choices, { ...layer, graph });
   return {

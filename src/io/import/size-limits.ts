@@ -10,6 +10,9 @@ export function checkFileSize(bytes: number, maxBytes = maxFileBytes): Problem |
   return { code: "too-large", path: "$", message: "The file is too large.", expected };
 }
 
+/** The limit for a file that another one refers to. */
+export const maxReferencedBytes = 5_000_000;
+
 /** The most that an import reads from folders. */
 export const folderLimits: Readonly<Record<"files" | "bytes", number>> = { files: 2000, bytes: 100_000_000 };
 

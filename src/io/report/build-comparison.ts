@@ -1,6 +1,7 @@
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { idsOf, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -29,6 +30,7 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
   const title = `${after.design.name}${scope?.name ? ` (${scope.name})` : ""}: change impact`;
   const { name: subject = "the imported files", notes = [] } = scope ?? {};
   const summary = notes.length > 0 && changes.length === 0 ? `Nothing changed in ${subject}` : headline.summary;
+  const effect = `${[summary, ...notes].join(". ")}.`;
   const formatStatus = (target: SloRow | undefined) =>
     target === undefined ? "not set" : `${target.result}, ${target.status} (${target.objective})`;
   const targets = pairedTargets(before, after)
@@ -43,7 +45,7 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
     writtenOn,
     blocks: [
       heading(1, title, "top"),
-      lead("verdict", `${[summary, ...notes].join(". ")}.`),
+      lead("verdict", [...formatUnread(after.design), effect].join(" ")),
       ...(verdictBefore === verdictAfter
         ? text(verdictAfter)
         : list([
@@ -75,6 +77,11 @@ export function isRegression(before: Side, after: Side): boolean {
     after.report.journeys.some((journey) => running.has(journey.id) && isStalled(journey)) ||
     pairedTargets(before, after).some(({ earlier, later }) => earlier?.isMet === true && later?.isMet === false)
   );
+}
+
+/** Returns true if unread input could hide a regression. A change that supplies it is fine if the result passes. */
+export function isInconclusive(before: Side, after: Side): boolean {
+  return !after.report.verdict.passed && [before, after].some(({ report }) => report.verdict.unread);
 }
 
 /** Pairs SLOs by metric and journey ID, because a journey can be renamed. */

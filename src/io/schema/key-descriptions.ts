@@ -228,6 +228,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "If true, the group is drawn as one card at its position, and its size is the size when expanded. It doesn't affect metrics. Default: false.",
   "nodes.from": from,
   "nodes.unconfirmed": "An import guessed how much of the traffic starts here, or found no caller.",
+  "nodes.unreadRate": "A rate that was typed for this component has no effect, so checks fail.",
+  "nodes.unreadSources": "The local modules and manifests that its import couldn't read, so checks fail.",
   "nodes.imported": imported,
 
   edges: "Connections between components. By default, a component makes its calls in file order.",

@@ -6,6 +6,7 @@ import type { Design, ParseWarning as DocumentWarning } from "#src/core/design/d
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -66,7 +67,8 @@ function applyText(design: Design, parsed: ParsedText, text: string, isWholeDesi
 /** An export keeps the guesses that it stores. Whatever the text adds to it is an edit. */
 export function withGuesses(stored: Design, design: Design): Design {
   if (stored.nodes.size === 0) return inferTraffic(design);
-  return changeScopeOf(diffDesigns(stored, design)) === "drawing" ? design : finishEdit(stored, design);
+  // A later line's rate doesn't replace an unread one, so the marks count as part of the edit.
+  return changeScopeOf(diffDesigns(stored, design)) === "drawing" ? design : finishEdit(clearUnread(stored), design);
 }
 
 export function titleFromFileName(name: string): string {

@@ -13,6 +13,7 @@ import { planDeclarations } from "./declarations/plan-declarations.ts";
 import { formatNotice, formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
 import { planDesignFacts, withPeakRates } from "./facts/design-facts.ts";
+import { markUnreadRates } from "./facts/mark-unread-rates.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
@@ -76,7 +77,9 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   const nameIndex = new NodeNameIndex(declared.design.nodes.values(), selected);
   const typed = withExistingNames(declared.rest, nameIndex);
   const warnings: ParseWarning[] = [];
+  const lostRates: TextRange[] = [];
   const warn = (added: ParseWarning) => {
+    if (added.losesRate && lostRates.length < limits.problems) lostRates.push(added.at);
     const isRepeated = warnings.some(({ at, text }) => at.from === added.at.from && text === added.text);
     if (warnings.length > limits.problems || isRepeated) return;
     warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
@@ -112,6 +115,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   planExactFacts(parsed.nodes, ids, draft, warn);
   routeChains(parsed, ids, draft);
   planVolumes(draft, warn);
+  markUnreadRates(parsed, ids, lostRates, draft);
 
   const added = new Set([...draft.nodes.keys()].filter((id) => !design.nodes.has(id)));
   joinNeighborsRegion(draft, new Set(ids.filter((id) => !declared.design.nodes.has(id))));

@@ -16,6 +16,7 @@ import { resolveSwap } from "#src/core/planning/swap/swap-choices.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { formatBytes, formatMoney, inSentence } from "#src/core/util/format.ts";
@@ -157,7 +158,7 @@ function describeSwap(
   const [before, after] = [swap.before.report, swap.after.report];
   const failure = formatFailure(swap.after.design, after);
   const breaks =
-    before.verdict.passed ||
+    passesAsRead(before.verdict) ||
     (!before.verdict.overloaded &&
       (after.verdict.overloaded || missedSlos(after.verdict).length > missedSlos(before.verdict).length));
   if (swap.splitConsumers.length > 0) {

@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { bottleneckOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { descending, maxOf } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -99,7 +100,7 @@ function solveCandidate(
 ): OpenQuestion | null {
   const { options, doubt: _doubt, impact: _impact, ...about } = candidate;
   const { report } = state;
-  const base = { ...estimator.base, passed: report.verdict.passed, limit: maxThroughputOf(report) };
+  const base = { ...estimator.base, passed: passesAsRead(report.verdict), limit: maxThroughputOf(report) };
   const solvers = options.map(({ label, statement }, index) =>
     once(() => {
       const text = syntax.write(statement, false);

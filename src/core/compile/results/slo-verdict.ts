@@ -6,11 +6,13 @@ import {
   type FailingTimeout,
   type LimitBasis,
   minStableSeconds,
+  passesAsRead,
   type SloResult,
   type Verdict,
 } from "#src/core/results/verdict-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { findUnread } from "./find-unread.ts";
 import { trafficCoverage } from "./traffic-coverage.ts";
 
 /** By convention, a journey fails above this error rate, unless its availability SLO allows more. */
@@ -34,14 +36,9 @@ export function sloVerdict(
   const failing = lacksCapacity ? undefined : worst;
   const timeout = worst && timeoutOf(worst.journey);
   const messages = findUnprocessed(compiled, nodes);
-  const passed =
-    !overloaded &&
-    failing === undefined &&
-    loopEdge === undefined &&
-    collapse === undefined &&
-    slos.every(({ met }) => met);
-  return {
-    passed,
+  const unread = findUnread(design);
+  const verdict: Omit<Verdict, "passed"> = {
+    ...(unread && { unread }),
     overloaded,
     ...(loopEdge !== undefined && { unboundedLoopEdge: loopEdge }),
     ...(collapse && { collapse }),
@@ -51,6 +48,7 @@ export function sloVerdict(
     coverage: trafficCoverage(compiled),
     slos,
   };
+  return { passed: unread === null && passesAsRead(verdict), ...verdict };
 }
 
 /** Ignores rates below 0.01% of a consumer's deliveries. */

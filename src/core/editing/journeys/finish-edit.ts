@@ -7,6 +7,7 @@ import { mapListedCalls } from "#src/core/design/route.ts";
 import { removeOutdatedTitles } from "#src/core/design/text/remove-outdated-titles.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
+import { clearReplacedRates } from "./clear-unread.ts";
 import { confirmRedrawnFlow } from "./confirm-flow.ts";
 import { withEarlierRoutes } from "./earlier-routes.ts";
 import { routableEdges } from "./pass-through-path.ts";

@@ -5,6 +5,7 @@ import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/desi
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, FailingTimeout, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
@@ -157,8 +158,8 @@ export function passingStatus({ slos }: Verdict): "met" | "info" {
  */
 export function verdictStatus(design: Design, report: HeadlineReport): "met" | "near" | "missed" | "info" {
   const { verdict, loadLimit, load, nodes } = report;
-  if (verdict.passed) {
-    if (verdict.coverage.isPartial) return "info";
+  if (passesAsRead(verdict)) {
+    if (verdict.coverage.isPartial || verdict.unread) return "info";
     const status = passingStatus(verdict);
     return nodes.some(isThrottled) || (status === "info" && (loadLimit?.load ?? load) < load) ? "near" : status;
   }
@@ -233,7 +234,8 @@ export function formatVerdict(design: Design, report: HeadlineReport): string {
   const skipped = verdict.slos.filter((slo) => !isEvaluated(slo)).length;
   if (skipped > 0 && missedSlos(verdict).length === 0)
     return count === 1 ? "SLO not evaluated" : `${skipped} of ${count} SLOs not evaluated`;
-  if (!verdict.passed) return count === 1 ? "Misses its SLO" : `Misses ${missedSlos(verdict).length} of ${count} SLOs`;
+  if (!passesAsRead(verdict))
+    return count === 1 ? "Misses its SLO" : `Misses ${missedSlos(verdict).length} of ${count} SLOs`;
   return count === 1 ? "Meets its SLO" : count === 2 ? "Meets both SLOs" : `Meets all ${count} SLOs`;
 }
 

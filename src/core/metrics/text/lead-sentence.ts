@@ -1,11 +1,14 @@
+import { kindDirectory } from "#library/catalog.ts";
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeySources } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
-import { findById, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
+import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { digitsOfLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { required } from "#src/core/util/required.ts";
@@ -19,6 +22,7 @@ import {
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
+import { describeUnread } from "./describe-unread.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
   describePartialCoverage,
@@ -50,7 +54,7 @@ export interface LeadSentence {
 type Answer = Omit<LeadSentence, "caveat"> & { readonly note?: string };
 
 export function leadSentence(design: Design, report: HeadlineReport): LeadSentence {
-  const { note, ...answer } = answerOf(design, report);
+  const { note, ...answer } = withUnreadFirst(design, report, answerOf(design, report));
   const { isPartial, unreached } = report.verdict.coverage;
   // Even a few idle components matter in an import, whose source may only fail to show their callers.
   const idle = unreached.filter((id) => design.nodes.get(id)?.from);
@@ -59,6 +63,7 @@ export function leadSentence(design: Design, report: HeadlineReport): LeadSenten
     note,
     peakRateOf(report) > 0 && describePartialCoverage(design, report.verdict),
     !isPartial && idle.length > 0 && `No traffic reaches ${formatNameList(nodeNames(design, idle), 2)}.`,
+    describeSilentCallers(design, report),
     describeUnprocessed(design, report),
     !report.verdict.overloaded && describeThrottling(design, report),
     report.omitted && formatOmissions(design, report.omitted),
@@ -72,7 +77,30 @@ export function formatLead(design: Design, report: HeadlineReport): string {
 }
 
 export function needsFix({ verdict, nodes }: HeadlineReport): boolean {
-  return !verdict.passed || nodes.some(isThrottled);
+  return !passesAsRead(verdict) || nodes.some(isThrottled);
+}
+
+/** A problem in the part that was read is still a problem, but its success proves nothing. */
+function withUnreadFirst(design: Design, report: HeadlineReport, answer: Answer): Answer {
+  const unread = describeUnread(design);
+  if (unread === null) return answer;
+  if (!needsFix(report)) return { ...unread, tone: "near", node: null };
+  return { ...answer, ...unread, note: joinNonEmpty([answer.title, answer.detail, answer.note], " ") };
+}
+
+/** Names the clients, and the typed or drawn components without a caller, whose connections carry nothing. */
+function describeSilentCallers(design: Design, report: HeadlineReport): string | null {
+  const { isPartial, unreached } = report.verdict.coverage;
+  if (isPartial || peakRateOf(report) === 0) return null;
+  const calls = [...design.edges.values()].filter(({ drawnOnly }) => !drawnOnly);
+  const callers = new Set(calls.map(({ source }) => source));
+  const called = new Set(calls.map(({ target }) => target));
+  const senders = new Set(journeySources(design));
+  const silent = lookUpAll(design.nodes, [...callers]).filter(({ id, kind, from }) =>
+    kindDirectory.isSource(kind) ? !senders.has(id) : !from && !called.has(id) && unreached.includes(id),
+  );
+  const names = nodeNames(design, idsOf(silent));
+  return names.length === 0 ? null : `No traffic comes from ${formatNameList(names, 2)}.`;
 }
 
 function answerOf(design: Design, report: HeadlineReport): Answer {
@@ -80,7 +108,7 @@ function answerOf(design: Design, report: HeadlineReport): Answer {
   const warn = (title: string, detail: string): Answer => ({ tone: "near", title, detail, node: null });
   const unsolved = describeUnsolved(design, report);
   if (unsolved !== null) return warn(`${unsolved.summary}.`, `${unsolved.cause}.`);
-  if (!verdict.passed) return failureOf(design, report);
+  if (!passesAsRead(verdict)) return failureOf(design, report);
   if (peakRateOf(report) === 0) {
     const isUnconnectedImport = design.edges.size === 0 && [...design.nodes.values()].some(({ from }) => from);
     const detail = `${isUnconnectedImport ? "Connect the components and set" : "Set"} a request rate to find the limits.`;

@@ -1,4 +1,5 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -19,6 +20,7 @@ const safeMultiple = 1 / utilizationTarget;
  * Returns a one-line verdict, without a period, for the design list. Returns null if the result isn't available yet.
  */
 export function shortVerdict(design: Design, report: AnalysisReport | null): ShortVerdict | null {
+  if (findUnread(design) !== null) return { text: "Incomplete input", tone: "near" };
   if (!hasTraffic(design)) return { text: "No traffic set", tone: "plain" };
   if (report === null) return null;
   const unsolved = describeUnsolved(design, report);

@@ -1,10 +1,14 @@
 import { type ReactElement, useRef, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
+import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
 import { confirmFlow } from "#src/core/editing/journeys/confirm-flow.ts";
 import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
+import { describeUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { type LeadSentence, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -39,13 +43,14 @@ export function Answer(): ReactElement {
   const { tone, title, detail, caveat, node } = isScenario ? scenario : sentence;
   const session = useSessionCommands();
   const [design, headline, isReadOnly] = [useDesign(), useHeadline(), useIsReadOnly()];
-  const canConfirm = !isScenario && !isReadOnly && headline && guessedFlowOf(design, headline).caveat;
+  const canDismiss = !isScenario && !isReadOnly && findUnread(design) !== null;
+  const canConfirm = !isScenario && !isReadOnly && !canDismiss && headline && guessedFlowOf(design, headline).caveat;
   const hidden = useSession(({ diagram }) => node && diagram.shown?.hidden.has(node) && diagram.nodes.get(node));
   const heading = useRef<HTMLHeadingElement>(null);
-  function confirm(): void {
+  function accept(label: string, change: (design: Design) => Design): void {
     // The focused button is about to be removed.
     heading.current?.focus();
-    session.runOrNotify("Confirm flow", (each) => succeed(confirmFlow(each)), null);
+    session.runOrNotify(label, (each) => succeed(change(each)), null);
   }
   return (
     <>
@@ -54,7 +59,12 @@ export function Answer(): ReactElement {
           {isolateRtl(title)}
         </h3>{" "}
         <p>{isolateRtl(detail)}</p> {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
-        {canConfirm && <PaneLink onClick={confirm}>Confirm the flow as shown</PaneLink>}
+        {canDismiss && (
+          <PaneLink onClick={() => accept("Ignore unread input", clearUnread)}>Ignore unread input</PaneLink>
+        )}
+        {canConfirm && (
+          <PaneLink onClick={() => accept("Confirm flow", confirmFlow)}>Confirm the flow as shown</PaneLink>
+        )}
         {hidden && (
           <PaneLink onClick={() => session.select([hidden.id], [])}>
             Show {recordName(hidden)} in {mainViewName}
@@ -76,7 +86,7 @@ function useLeadSentence(): LeadSentence {
   const headline = useHeadline();
   const reason = useSession(describeMissingReport);
   const [lastLimit, setLastLimit] = useState<string | null>(null);
-  if (headline === null) return plain(`${reason}.`);
+  if (headline === null) return { ...plain(`${reason}.`), ...describeUnread(design) };
   const sentence = leadSentence(design, headline);
   // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
   const isHealthy = sentence.tone === "plain" && hasTraffic(design);

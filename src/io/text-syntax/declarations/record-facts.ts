@@ -64,6 +64,8 @@ const ownFields: Readonly<Record<Subject, readonly PairField[]>> = {
     text("reason"),
     text("from", "imported from"),
     text("unconfirmed"),
+    flag("unreadRate"),
+    field("unreadSources"),
     text("id"),
   ],
   edges: [

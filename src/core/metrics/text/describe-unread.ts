@@ -1,0 +1,33 @@
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+
+interface UnreadText {
+  readonly title: string;
+  readonly detail: string;
+}
+
+/** Says what wasn't read and how to supply it. Returns null if everything was read. */
+export function describeUnread(design: Design): UnreadText | null {
+  const unread = findUnread(design);
+  if (unread === null) return null;
+  const paths = formatNameList(unread.sources, 2);
+  const names = formatNameList(nodeNames(design, unread.rates), 2);
+  const hasSources = unread.sources.length > 0;
+  const hasRates = unread.rates.length > 0;
+  const subject = joinNonEmpty([hasSources && paths, hasRates && `a rate typed for ${names}`], " or ");
+  const sentences = [
+    "The results are incomplete.",
+    hasSources && "Import again with the missing files.",
+    hasRates && "Retype the rate on a client, as in “users 500/s”.",
+  ];
+  return { title: `Couldn't read ${subject}.`, detail: joinNonEmpty(sentences, " ") };
+}
+
+/** Returns the line that precedes other results, or no lines if everything was read. */
+export function formatUnread(design: Design): readonly string[] {
+  const unread = describeUnread(design);
+  return unread === null ? [] : [`${unread.title} ${unread.detail}`];
+}
