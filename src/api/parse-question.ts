@@ -1,3 +1,4 @@
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
@@ -9,7 +10,7 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { questionOf, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
-import { throwInvalidValue } from "./design-error.ts";
+import { DesignError, throwInvalidValue } from "./design-error.ts";
 import { findByName } from "./find-by-name.ts";
 import { defaultDuration, numberRules } from "./options.ts";
 import type { WhatIfOptions } from "./types.ts";
@@ -57,13 +58,15 @@ export function parseQuestion(state: SolvedState, options: WhatIfOptions): WhatI
   return questionOf({ effects: effects.map((effect) => ({ ...effect, forMs })) });
 }
 
-function findSavedQuestion({ design }: SolvedState, options: WhatIfOptions): WhatIfQuestion {
+function findSavedQuestion({ design, catalog }: SolvedState, options: WhatIfOptions): WhatIfQuestion {
   const all = [...design.scenarios.values()].map((each) => ({ ...each, name: savedQuestionTitle(design, each) }));
   const saved = findByName("question", options.question, all, "a saved question");
   if (saved.id === options.scenario)
     throwInvalidValue("scenario", "is also the question, so it would apply twice", "another scenario, or none");
   if (saved.question?.type === "growth" && options.scenario !== undefined)
     throwInvalidValue("scenario", "doesn't apply to a scaling plan", "no scenario");
+  const problem = checkSavedQuestion(design, catalog, design.scenarios.get(saved.id) ?? saved);
+  if (problem !== null) throw new DesignError([problem]);
   return questionOf(saved);
 }
 

@@ -1,21 +1,29 @@
 import { catalog } from "#library/catalog.ts";
 import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyScenario, findScenario } from "#src/core/compile/scenario.ts";
-import type { Design, Problem } from "#src/core/design/document.ts";
+import type { Design, Problem, Scenario } from "#src/core/design/document.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 
 /** Prepares a design for analysis, and applies the scenario if `scenarioId` is given. */
 export function prepareWithScenario(design: Design, scenarioId?: string): Result<PreparedAnalysis, readonly Problem[]> {
   if (scenarioId === undefined) return prepareAnalysis(design, catalog);
-  const scenario = findScenario(design, scenarioId);
+  const scenario = findValidScenario(design, scenarioId);
+  if (!scenario.ok) return scenario;
+  const applied = applyScenario(design, scenario.value, catalog);
+  return applied.ok ? prepareAnalysis(design, catalog, applied.value) : fail([applied.problem]);
+}
+
+export function findValidScenario(design: Design, id: string): Result<Scenario, readonly Problem[]> {
+  const scenario = findScenario(design, id);
   if (!scenario.ok) return fail([scenario.problem]);
   const nodes = resolveNodes(design, catalog);
   if (!nodes.ok) return nodes;
-  const applied = applyScenario(design, scenario.value, catalog);
-  return applied.ok ? prepareAnalysis(design, catalog, applied.value) : fail([applied.problem]);
+  const problem = checkSavedQuestion(design, catalog, scenario.value);
+  return problem === null ? scenario : fail([problem]);
 }
 
 /** Returns the `measurements` of an analysis, which a design without any omits. */

@@ -7,6 +7,7 @@ import { defaultReplications, maxSimulationEvents } from "#src/core/metrics/simu
 import { type DesignRunReport, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
+import { findValidScenario } from "./prepare.ts";
 import type { SimulateOptions } from "./types.ts";
 
 /**
@@ -23,6 +24,7 @@ export async function simulateDesign(
 ): Promise<DesignRunReport> {
   const { load = 1, seed = 1, scenario = null, warmup, replications = defaultReplications, signal } = options;
   signal?.throwIfAborted();
+  if (scenario !== null) unwrapOrThrow(findValidScenario(design, scenario));
   const runOptions = { load, seed, scenario, warmUpSeconds: warmup ?? ("found" as const) };
   const seconds = options.seconds ?? unwrapOrThrow(defaultRunSeconds(design, catalog, { ...runOptions, replications }));
   const planned = unwrapOrThrow(planDesignRun(design, catalog, { ...runOptions, seconds, tracedRequests: 0 }));

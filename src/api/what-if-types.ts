@@ -4,6 +4,8 @@ export interface Consequences {
   readonly load: number;
   /** The number of low-traffic outages that `first` excludes. */
   readonly leftOut: number;
+  /** The saved questions that have no result because they lack a target. Omitted if there are none. */
+  readonly invalidQuestions?: readonly { readonly id: string; readonly message: string }[];
   readonly consequences: readonly {
     /** The type and ID of what fails: an instance, component, zone, connection, or scenario. */
     readonly loss: {

@@ -29,3 +29,24 @@ test("a report answers every type of saved question", () => {
   const { stdout } = runCli(["report", file, "--full", "--out", "-"]);
   expect(stdout).toMatch(/### Flash sale.*### 1 instance.*### Swap.*### Next year.*### Weakest/s);
 });
+
+test("--check fails if a saved question has no target, or if there's no traffic", () => {
+  const design = {
+    format: "plimsoll",
+    version: 1,
+    journeys: [{ source: "web", ratePerSecond: 10 }],
+    nodes: [
+      { id: "web", kind: "client" },
+      { id: "api", kind: "service", settings: { instances: 3 } },
+    ],
+    edges: [{ source: "web", target: "api" }],
+  };
+  const check = (fields: object, ...args: string[]): number | null =>
+    runCli(["what-if", "-", "--check", ...args], { input: JSON.stringify({ ...design, ...fields }) }).status;
+  const emptied = { scenarios: [{ id: "q", effects: [] }] };
+  expect(check({})).toBe(0);
+  expect(check(emptied)).toBe(1);
+  expect(check(emptied, "--question", "q")).toBe(2);
+  expect(check({ journeys: [] })).toBe(1);
+  expect(check({ journeys: [] }, "--down", "api")).not.toBe(0);
+});

@@ -4,6 +4,8 @@ import { hasQuestion } from "#src/api/parse-question.ts";
 import { formatSubject } from "#src/api/prepare.ts";
 import { whatIfFormat } from "#src/api/results.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
@@ -17,6 +19,7 @@ import {
   outageLevelOf,
   scenarioResults,
 } from "#src/core/what-if/format-what-if.ts";
+import { listOutages } from "#src/core/what-if/outage.ts";
 import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
 import { type Blocks, heading, text, titledList } from "#src/io/report/document.ts";
 import { answerBlocks } from "#src/io/report/tables/answer-tables.ts";
@@ -26,7 +29,7 @@ import { exitCodeFor } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { prepareDesign, withDesign } from "./read-design.ts";
-import { formatJson, type OutputFlags, print, textWidth } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, print, printToStderr, textWidth } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
 
 interface WhatIfCommandOptions extends ImportFlags, WhatIfOptions, OutputFlags {
@@ -38,7 +41,9 @@ export async function printWhatIf(file: string, options: WhatIfCommandOptions): 
   const isBad = await withDesign(file, options, (design) => {
     if (!options.json) for (const line of formatUnread(design)) print(line);
     const fails = hasQuestion(options) ? printAnswer(design, options) : printOutages(file, design, options);
-    return fails || findUnread(design) !== null;
+    const isIdle = !hasTraffic(design);
+    if (options.check && isIdle) printToStderr(`${file}: --check failed, because the design has no traffic`);
+    return fails || isIdle || findUnread(design) !== null;
   });
   return exitCodeFor(options.check && isBad);
 }
@@ -61,26 +66,39 @@ function printAnswer(design: Design, options: WhatIfCommandOptions): boolean {
   return answer.outcome === "bad";
 }
 
-/** Returns true if the design can't survive one of the outages. */
+/** Returns true if the design can't survive one of the outages, or if something couldn't be checked. */
 function printOutages(file: string, design: Design, options: WhatIfCommandOptions): boolean {
-  const outages = assessOutages(prepareDesign(file, design, options.scenario), catalog, {
+  const analysis = prepareDesign(file, design, options.scenario);
+  const outages = assessOutages(analysis, catalog, {
     load: options.load,
     withSpared: true,
     ...definedFields({ first: options.first }),
   });
   const result = withProgress("Analyzing outages", outages);
   print(options.json ? formatJson({ ...whatIfFormat, ...result }) : formatSummary(design, result));
-  return likelyOutages(result).some(({ verdict }) => verdict === "lost");
+  const gap = findCheckGap(analysis, result);
+  if (options.check && gap !== null) printToStderr(`${file}: --check failed, because ${gap}`);
+  return gap !== null || likelyOutages(result).some(({ verdict }) => verdict === "lost");
+}
+
+/** Returns why the result can't show that the design survives, or null if it can. */
+function findCheckGap(analysis: PreparedAnalysis, result: WhatIf): string | null {
+  if (result.invalidQuestions) return "a saved question lacks a target";
+  const checkedCount = likelyOutages(result).length;
+  const likelyCount = listOutages(analysis).filter(({ isLeast }) => isLeast).length;
+  if (result.overBudget && checkedCount < likelyCount) return "the analysis reached its work limit";
+  return checkedCount === 0 ? "no component's failure was analyzed" : null;
 }
 
 function formatSummary(design: Design, result: WhatIf): string {
   const outages = likelyOutages(result);
-  const { singlePoints, managedServices } = result;
+  const { singlePoints, managedServices, invalidQuestions = [] } = result;
   const nameLine = (title: string, ids: readonly string[]): Blocks =>
     text(ids.length === 0 ? "" : `${title}: ${nodeNames(design, ids).join(", ")}`);
   const harmful = outages.filter((each) => outageLevelOf(each) !== "fine" || each.loss.withoutZones?.length);
   return writeText([
     ...text(formatSubject(design, result.load)),
+    ...invalidQuestions.flatMap(({ message }) => text(`Error: ${message} Repair or delete it.`)),
     ...text(`${formatWhatIfHeadline(result)}.`),
     ...nameLine("Single points of failure", excluding(singlePoints, managedServices)),
     ...nameLine("Managed services and vendors", managedServices),

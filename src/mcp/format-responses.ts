@@ -225,9 +225,14 @@ export function formatWhatIfResponse(
     first: maxOutages,
     among: ({ target, isLeast }) => (without === undefined ? isLeast : target === selected),
   });
+  const { invalidQuestions = [] } = result;
+  const invalid = invalidQuestions.find(({ id }) => id === selected);
+  if (invalid && result.consequences.length === 0)
+    throwInvalidValue("without", invalid.message, "a question with a target");
   const reported =
     without === undefined ? rankOutages(design, result).map(({ consequence }) => consequence) : result.consequences;
   const lines = [
+    ...invalidQuestions.map(({ message }) => `Error: ${message}`),
     ...(without === undefined ? [`${formatWhatIfHeadline(result)}.`] : []),
     analyticModelNote,
     ...reported.map(

@@ -1,3 +1,4 @@
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation, Decision, Requirements, Scenario, Table } from "#src/core/design/document.ts";
 import { endpointName, entityName, recordName } from "#src/core/design/names.ts";
@@ -12,13 +13,19 @@ import type { VersionPair } from "./compared-version.ts";
 import { type ChangeType, type DesignChange, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
 
 /** Finds changes to everything except the components, connections, and journeys. */
-export function findMetadataChanges({ before, after }: VersionPair): readonly DesignChange[] {
+export function findMetadataChanges({ before, after, catalog }: VersionPair): readonly DesignChange[] {
   const [earlier, later] = [before.design, after.design];
   const scenarioName = (scenario: Scenario): string => {
     // An unnamed question's title changes with its effects, and the user knows the earlier title.
     const saved = earlier.scenarios.get(scenario.id);
     return `Saved question “${scenario.name || savedQuestionTitle(saved ? earlier : later, saved ?? scenario)}”`;
   };
+  const broken = [...later.scenarios.values()].filter((scenario) => {
+    const saved = earlier.scenarios.get(scenario.id);
+    const wasValid = saved && checkSavedQuestion(earlier, catalog, saved) === null;
+    return wasValid && checkSavedQuestion(later, catalog, scenario) !== null;
+  });
+  const brokenIds = new Set(broken.map(({ id }) => id));
   return [
     ...(earlier.name === later.name
       ? []
@@ -28,7 +35,8 @@ export function findMetadataChanges({ before, after }: VersionPair): readonly De
     ...priceChanges(before, after),
     ...recordChanges(earlier.annotations, later.annotations, noteName, ({ text = "", points }) => [text, points], true),
     ...recordChanges(earlier.views, later.views, (view) => `View “${recordName(view)}”`),
-    ...recordChanges(earlier.scenarios, later.scenarios, scenarioName),
+    ...recordChanges(earlier.scenarios, later.scenarios, scenarioName, (each) => brokenIds.has(each.id) || each),
+    ...broken.map((each) => changed(scenarioName(each), "lost a target, so it has no answer", { isSentence: true })),
     ...recordChanges(earlier.decisions, later.decisions, decisionName),
     ...recordChanges(earlier.entities, later.entities, (entity) => `Entity ${entityName(entity)}`),
     ...recordChanges(earlier.endpoints, later.endpoints, (endpoint) => `Endpoint ${endpointName(endpoint)}`),

@@ -255,6 +255,7 @@ export const scenarioSchema = recordOf({
   name: v.exactOptional(label),
   effects: v.exactOptional(listOf(effectSchema, limits.effectsPerScenario)),
   question: v.exactOptional(questionSchema),
+  deletedTargets: v.exactOptional(integerIn({ least: 0, most: limits.effectsPerScenario })),
 }) satisfies v.GenericSchema<unknown, Scenario>;
 
 export const decisionSchema = recordOf({

@@ -267,6 +267,8 @@ export interface Scenario {
   readonly effects?: readonly ScenarioEffect[];
   /** A scenario with a question has no effects. */
   readonly question?: DesignQuestion;
+  /** The number of effects or swaps that were removed with their target. It's a count, so that it reveals no name. */
+  readonly deletedTargets?: number;
 }
 
 /** Identifies a finding (a detected risk) even if its metrics change. */

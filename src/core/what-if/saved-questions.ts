@@ -23,9 +23,7 @@ export function reportedQuestions({
   whatIfEffects,
 }: Pick<SolvedState, "design" | "whatIfEffects">): readonly Scenario[] {
   if (whatIfEffects.length > 0) return [];
-  return [...design.scenarios.values()].filter(
-    ({ question, effects = [] }) => question !== undefined || effects.length > 0,
-  );
+  return [...design.scenarios.values()];
 }
 
 /** A flushed cache misses every read for the time constant of its warm-up, which gives the same total of misses. */
@@ -64,5 +62,5 @@ function effectsTitle(design: Design, effects: readonly ScenarioEffect[]): strin
         : describeEffect(design, effect);
     return shared === undefined ? `${change}${durations[index]}` : change;
   });
-  return effects.length === 0 ? "No change" : `${formatShortList(changes)}${shared ?? ""}`;
+  return effects.length === 0 ? "No target" : `${formatShortList(changes)}${shared ?? ""}`;
 }

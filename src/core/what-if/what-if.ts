@@ -1,5 +1,7 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
@@ -44,6 +46,8 @@ export interface WhatIf {
   readonly leftOut: number;
   /** Number of outages that exceeded the work budget. Omitted if there are none. */
   readonly overBudget?: number;
+  /** The saved questions that have no result because they lack a target. Omitted if there are none. */
+  readonly invalidQuestions?: readonly { readonly id: string; readonly message: string }[];
   /** Metrics for the report's diagrams of the design at its load limit and during an outage, if requested. */
   readonly stressed?: readonly StressedState[];
 }
@@ -74,7 +78,10 @@ export function* assessOutages(
   catalog: Catalog,
   { load, withSpared = false, first = Number.POSITIVE_INFINITY, among = () => true, report }: WhatIfOptions,
 ): Generator<WhatIfProgress, WhatIf, undefined> {
-  const allOutages = listOutages(analysis);
+  const invalidQuestions = findInvalidQuestions(analysis.compiled.state.design, catalog);
+  const allOutages = listOutages(analysis).filter(
+    ({ scope, target }) => scope !== "scenario" || !invalidQuestions.some(({ id }) => id === target),
+  );
   const all = allOutages.filter(among);
   yield { done: 0, total: Math.min(all.length, first) };
   const budget = sharedBudget();
@@ -92,6 +99,7 @@ export function* assessOutages(
     lostBefore: [],
     solved: 0,
     leftOut: 0,
+    ...(invalidQuestions.length > 0 && { invalidQuestions }),
   };
   // Without latency percentiles for the healthy design, there's nothing to compare with, so skip all outages.
   if (baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined))
@@ -150,6 +158,13 @@ export function* assessOutages(
     yield { done: ++done, total };
   }
   return soFar();
+}
+
+function findInvalidQuestions(design: Design, catalog: Catalog): NonNullable<WhatIf["invalidQuestions"]> {
+  return [...design.scenarios.values()].flatMap((scenario) => {
+    const problem = checkSavedQuestion(design, catalog, scenario);
+    return problem === null ? [] : { id: scenario.id, message: problem.message };
+  });
 }
 
 /** Runs the whole what-if analysis without yielding. */

@@ -1,7 +1,8 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";
@@ -117,10 +118,15 @@ export function questionActions(session: Session): readonly Action[] {
   ];
 }
 
+function menuTitle(design: Design, scenario: Scenario): string {
+  const title = savedQuestionTitle(design, scenario);
+  return checkSavedQuestion(design, catalog, scenario) === null ? title : `${title} (needs repair)`;
+}
+
 export function savedQuestionActions(session: Session): readonly Action[] {
   const design = session.getDesign();
   return [...design.scenarios.values()].map((scenario) => ({
-    ...action(`saved-question ${scenario.id}`, savedQuestionTitle(design, scenario), () =>
+    ...action(`saved-question ${scenario.id}`, menuTitle(design, scenario), () =>
       showQuestion(session, questionOf(scenario), { savedId: scenario.id }),
     ),
     hint: "Saved question",
@@ -131,11 +137,13 @@ export function savedQuestionActions(session: Session): readonly Action[] {
 export function QuestionActions(): null {
   const session = useSessionCommands();
   const scenarios = useSession(({ design }) => design.scenarios);
+  // A move changes the design too, but never makes a question invalid.
+  const revision = useSession(({ design, modelRevision }) => (design.scenarios.size > 0 ? modelRevision : 0));
   const titles = useSession(({ design }) =>
     [...scenarios.values()].map((each) => savedQuestionTitle(design, each)).join(),
   );
   useRegisteredActions(useMemo(() => questionActions(session), [session]));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the actions read the scenarios from the session.
-  useRegisteredActions(useMemo(() => savedQuestionActions(session), [session, scenarios, titles]));
+  useRegisteredActions(useMemo(() => savedQuestionActions(session), [session, scenarios, titles, revision]));
   return null;
 }

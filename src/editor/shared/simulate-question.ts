@@ -1,3 +1,5 @@
+import { catalog } from "#library/catalog.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
@@ -17,6 +19,7 @@ export const effectsOf = (question: WhatIfQuestion): readonly ScenarioEffect[] =
 export function findBlocker(design: Design, question: WhatIfQuestion): string | null {
   if (!hasTraffic(design)) return "Set a request rate to get an answer.";
   if (question.type === "swap" && question.to === "") return "There's no other product or machine to compare with.";
+  if ("effects" in question && question.effects.length === 0) return "This question has no target.";
   const exists = (id: string): boolean => design.nodes.has(ownerId(id)) || design.edges.has(id) || !!parseZoneId(id);
   const targets = question.type === "swap" ? [question] : effectsOf(question);
   return targets.every(({ target }) => !target || exists(target))
@@ -31,7 +34,8 @@ export async function simulateQuestion(session: Session): Promise<void> {
   const { design, answer: analysis } = session.getState();
   const saved = open.isEdited ? undefined : design.scenarios.get(open.savedId ?? "");
   const question = saved === undefined ? open.question : questionOf(saved);
-  const blocker = findBlocker(design, question);
+  const problem = saved && checkSavedQuestion(design, catalog, saved);
+  const blocker = problem?.message ?? findBlocker(design, question);
   if (blocker !== null) return session.notify("info", blocker);
   const answer = sameJson(analysis.result?.value.question, question) ? analysis.result?.value : undefined;
   if (question.type === "growth") return simulate(session);

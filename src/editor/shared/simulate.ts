@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover.ts";
@@ -65,7 +66,9 @@ export function simulateScenario(session: Session, id: string, recoveryMs = 0): 
   const design = session.getDesign();
   const scenario = design.scenarios.get(id);
   const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
-  if (scenario !== undefined)
+  const problem = scenario && checkSavedQuestion(design, catalog, scenario);
+  if (problem) session.notify("problem", problem.message);
+  else if (scenario !== undefined)
     simulate(session, effects, { title: savedQuestionTitle(design, scenario), scenarioId: id, recoveryMs });
 }
 

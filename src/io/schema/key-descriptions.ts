@@ -291,6 +291,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "Size of the effect, by type. slow: latency multiplier (default 10); traffic: rate multiplier (default 2); errors: error rate (default 1); down: failed instances (default all); release: instances replaced at a time (default 25% of them); scale: minimum instances (default the autoscaling maximum).",
   "scenarios.effects.atMs": "Start time of the effect in a simulation, in milliseconds. Default: 0.",
   "scenarios.effects.forMs": "Duration of the effect, in milliseconds. Default: until the simulation ends.",
+  "scenarios.deletedTargets":
+    "Number of targets that were deleted. The question is an error until you remove this key.",
   "scenarios.question": "A question that isn't a spike or a failure. A scenario with a question has no effects.",
   "scenarios.question.type": "Swap a product, plan for growth, or find the weakest combinations of failures.",
   "scenarios.question.target": "For a swap, the ID of the component.",

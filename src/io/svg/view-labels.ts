@@ -36,9 +36,11 @@ export function viewAnswer({ shown }: Design, answers?: SavedAnswers): WhatIfAns
 }
 
 export function viewTitle(diagram: Design, report: DiagramMetrics | null, answers?: SavedAnswers): string {
-  const answer = viewAnswer(diagram, answers);
-  const question = answer ? `. What if: ${questionTitle(diagram, answer.question)}` : "";
-  return `${diagramName(diagram)}, ${viewExtent(diagram, report)}${question}`;
+  const title = `${diagramName(diagram)}, ${viewExtent(diagram, report)}`;
+  const saved = answers?.get(diagram.shown?.view.scenario ?? "");
+  if (saved === undefined) return title;
+  if (!saved.ok) return `${title}. No answer: ${saved.problem.message.replace(/\.$/, "")}`;
+  return `${title}. What if: ${questionTitle(diagram, saved.value.question)}`;
 }
 
 export const outsideLabel = "Connections that lead outside this view";

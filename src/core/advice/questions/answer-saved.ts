@@ -1,6 +1,7 @@
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import type { Result } from "#src/core/util/result.ts";
+import { fail, type Result } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { questionOf, reportedQuestions } from "#src/core/what-if/saved-questions.ts";
@@ -17,6 +18,11 @@ export function* answerSaved(state: SolvedState, showsFixDetails = true): Genera
   const answers = new Map<string, Result<WhatIfAnswer, Problem>>();
   const scenarios = reportedQuestions(state).slice(0, maxAnswers);
   for (const scenario of scenarios) {
+    const problem = checkSavedQuestion(state.design, state.catalog, scenario);
+    if (problem !== null) {
+      answers.set(scenario.id, fail(problem));
+      continue;
+    }
     const work = answerQuestion(state, questionOf(scenario), showsFixDetails);
     let step = work.next();
     for (; !step.done; step = work.next()) yield { ...step.value, done: answers.size + 1, total: scenarios.length };

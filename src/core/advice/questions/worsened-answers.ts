@@ -1,3 +1,4 @@
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
@@ -74,8 +75,10 @@ export function* describeWorsenedAnswers(state: Base, changed: Design, verb = "W
     }
     return known.get(key) ?? [];
   }
-  const saved = reportedQuestions(state).filter(({ question }) => question === undefined);
-  const unchecked = saved.splice(Math.floor(maxCheckedNodes / design.nodes.size)).length;
+  const all = reportedQuestions(state).filter(({ question }) => question === undefined);
+  const valid = all.filter((scenario) => checkSavedQuestion(design, catalog, scenario) === null);
+  const saved = valid.slice(0, Math.floor(maxCheckedNodes / design.nodes.size));
+  const unchecked = all.length - saved.length;
   const sentences: string[] = [];
   for (const scenario of saved) {
     const { effects = [] } = scenario;

@@ -10,6 +10,7 @@ import { endpointName } from "../names.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
 import { withListedCalls, withoutBrokenCalls } from "../route.ts";
 import { omit } from "./command-result.ts";
+import { addDeletedTargets } from "./deleted-targets.ts";
 
 interface PastedIds {
   /** Maps the IDs in the fragment to those of the copies. */
@@ -145,15 +146,19 @@ export function withScenarios(
 ): Table<Scenario> {
   if (pasted.length === 0) return scenarios;
   const result = new Map(scenarios);
-  const add = ({ id: oldId, name }: Scenario, content: Pick<Scenario, "effects" | "question">): void => {
+  const add = ({ id: oldId, name }: Scenario, content: Omit<Scenario, "id" | "name">): void => {
     const id = reserveId(oldId);
     result.set(id, { id, ...(name !== undefined && { name: unusedName(result, name) }), ...content });
   };
   for (const scenario of pasted) {
     const { question: copied } = scenario;
+    const original = scenarios.get(scenario.id);
     if (copied !== undefined) {
       const question = copied.type === "swap" ? { ...copied, target: newTargetId(copied.target) } : copied;
-      if (![...scenarios.values()].some((saved) => sameJson(saved.question, question))) add(scenario, { question });
+      const isEmptied = original?.deletedTargets && original.name === scenario.name && !original.effects;
+      if (isEmptied) result.set(original.id, addDeletedTargets({ ...original, question }, -1));
+      else if (![...scenarios.values()].some((saved) => sameJson(saved.question, question)))
+        add(scenario, { question });
       continue;
     }
     const targets = new Set(scenario.effects?.flatMap(({ target, journey }) => target ?? journey ?? []));
@@ -162,15 +167,15 @@ export function withScenarios(
       ...(effect.target && { target: newTargetId(effect.target) }),
       ...(effect.journey && { journey: newJourneyIds.get(effect.journey) ?? effect.journey }),
     }));
-    const original = scenarios.get(scenario.id);
     const remaining = original?.effects ?? [];
     const wasCut = !remaining.some(({ target, journey = "" }) => targets.has(target ?? journey));
     if (original !== undefined && original.name === scenario.name && wasCut) {
       const returned = effects.filter(({ target, journey }) => target ?? journey);
-      if (returned.length > 0) result.set(original.id, { ...original, effects: [...remaining, ...returned] });
+      const restored = { ...original, effects: [...remaining, ...returned] };
+      if (returned.length > 0) result.set(original.id, addDeletedTargets(restored, -returned.length));
       continue;
     }
-    add(scenario, { effects });
+    add(scenario, { effects, ...(scenario.deletedTargets && { deletedTargets: scenario.deletedTargets }) });
   }
   const longest = maxOf([...result.values()], ({ effects = [] }) => effects.length);
   if (result.size > limits.scenarios || longest > limits.effectsPerScenario) {

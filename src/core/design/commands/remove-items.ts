@@ -1,4 +1,4 @@
-import { filterKeys, idsOf, nonEmpty, sameEntries } from "#src/core/util/collections.ts";
+import { filterKeys, idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Scenario, Settings, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
@@ -9,6 +9,7 @@ import { clearBrokenLinks } from "../optional-links.ts";
 import { descendantsOf } from "../queries.ts";
 import { removeNoteComments } from "../text/remove-note-comments.ts";
 import { mapRecords, omit, rejectUnknownId, withField, without } from "./command-result.ts";
+import { addDeletedTargets } from "./deleted-targets.ts";
 import { retainItems } from "./reparent-item.ts";
 
 interface RemoveItemsArgs {
@@ -84,22 +85,21 @@ function removeSettingReferences(
   return changed;
 }
 
+/** A question that loses a target stays, as an error, so that a check can't pass without it. */
 function withoutEffects(
   scenarios: Table<Scenario>,
   removed: ReadonlySet<string>,
   removedJourneys: ReadonlySet<string>,
 ): Table<Scenario> {
-  const result = new Map<string, Scenario>();
-  for (const [id, scenario] of scenarios) {
-    if (scenario.question?.type === "swap" && removed.has(scenario.question.target)) continue;
-    const effects = scenario.effects?.filter(
+  return mapRecords(scenarios, (scenario) => {
+    const { question, effects = [] } = scenario;
+    if (question?.type === "swap" && removed.has(question.target))
+      return addDeletedTargets(omit(scenario, "question"), 1);
+    const remaining = effects.filter(
       ({ target = "", journey = "" }) =>
         !removedJourneys.has(journey) && !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
     );
-    const same = effects === undefined || effects.length === scenario.effects?.length;
-    // Without a name or an effect, nothing of the question is left.
-    if (!same && effects.length === 0 && !scenario.name) continue;
-    result.set(id, same ? scenario : { ...scenario, effects });
-  }
-  return sameEntries(scenarios, result) ? scenarios : result;
+    const deletedCount = effects.length - remaining.length;
+    return deletedCount === 0 ? scenario : addDeletedTargets({ ...scenario, effects: remaining }, deletedCount);
+  });
 }

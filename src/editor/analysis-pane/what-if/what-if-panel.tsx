@@ -1,5 +1,7 @@
 import { Trash2, X } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { addScenario, removeScenario, updateScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Scenario } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
@@ -31,6 +33,7 @@ import { AnswerView } from "./answer-view.tsx";
 import { OutageDetails } from "./outage-details.tsx";
 import { OutagePicker } from "./outage-picker.tsx";
 import { QuestionInputs, withSwapDefaults } from "./question-inputs.tsx";
+import { RepairBanner } from "./repair-banner.tsx";
 import styles from "./what-if.module.css";
 
 const LazyGrowthView = lazyComponent(async () => (await import("./growth-view.tsx")).GrowthView);
@@ -48,6 +51,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
   const question = useMemo(() => (isStored ? questionOf(saved) : typed), [isStored, saved, typed]);
   const effects = effectsOf(question);
   const [effect] = effects;
+  const problem = isStored ? checkSavedQuestion(design, catalog, saved) : null;
   const blocker = findBlocker(design, question);
   const isCapacityPlan = useUi(planSettingsSlice, ({ mode }) => question.type === "growth" && mode === "instances");
   // Replicas that a database's settings define have no node in the design, so a scenario can't refer to them.
@@ -142,7 +146,9 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
             icon={<Trash2 />}
             onClick={() => {
               updateOpenQuestion(session, { question });
-              if (session.runOrNotify("Delete question", removeScenario, { id: saved.id })) focusQuestion();
+              if (!session.runOrNotify("Delete question", removeScenario, { id: saved.id })) return;
+              if (problem) close();
+              else focusQuestion();
             }}
           />
         </div>
@@ -162,6 +168,8 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
             closePicker();
           }}
         />
+      ) : saved && problem ? (
+        <RepairBanner saved={saved} message={problem.message} />
       ) : blocker !== null ? (
         <PaneNote>{blocker}</PaneNote>
       ) : question.type === "growth" ? (

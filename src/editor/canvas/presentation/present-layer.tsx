@@ -1,5 +1,7 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from "react";
+import { catalog } from "#library/catalog.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import type { Scenario } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
@@ -63,15 +65,21 @@ export function PresentLayer() {
   const isAsking = useUi(openQuestionSlice) !== null;
   if (slide === undefined) return null;
   const scenario = !isRedacted && !isAsking && design.scenarios.get(slide.view?.scenario ?? "");
-  const summary = joinNonEmpty(
-    [formatJourneySummary(report, slide.journey ?? slide.view?.journey), diagram.shown && viewExtent(diagram, report)],
-    " · ",
-  );
+  const problem = scenario ? checkSavedQuestion(design, catalog, scenario) : null;
+  const summary =
+    problem?.message ??
+    joinNonEmpty(
+      [
+        formatJourneySummary(report, slide.journey ?? slide.view?.journey),
+        diagram.shown && viewExtent(diagram, report),
+      ],
+      " · ",
+    );
   return (
     <>
       <section className={styles["title"]} aria-label="Slide" aria-live="polite">
         <h2>{slide.name}</h2>
-        {scenario ? <SlideAnswer key={scenario.id} scenario={scenario} /> : summary && <p>{summary}</p>}
+        {scenario && !problem ? <SlideAnswer key={scenario.id} scenario={scenario} /> : summary && <p>{summary}</p>}
       </section>
       {diagram.shown && <OutsideCounts />}
       {isListed ? <SlideList slides={slides} currentIndex={slideIndex} onShow={showSlide} /> : null}

@@ -1,3 +1,4 @@
+import { addDeletedTargets } from "#src/core/design/commands/deleted-targets.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { choiceOrder, findEffectTargets, withChoice } from "./effect-choices.ts";
 import { snapMs } from "./scenario-timeline-bars.ts";
@@ -19,7 +20,8 @@ export function withNewEffect(design: Design, scenario: Scenario, runMs: number)
   const choice = choiceOrder.find((each) => findEffectTargets(design, each).length > 0) ?? "traffic";
   const times = { type: "traffic", atMs: third, forMs: third } as const;
   const effect = withChoice(design, times, choice);
-  return { ...scenario, effects: [...(scenario.effects ?? []), effect ?? { ...times, amount: 3 }] };
+  const effects = [...(scenario.effects ?? []), effect ?? { ...times, amount: 3 }];
+  return addDeletedTargets({ ...scenario, effects }, -1);
 }
 
 /** If `forMs` is null, the effect lasts until the end of the run. */
