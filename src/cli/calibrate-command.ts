@@ -2,10 +2,10 @@ import { basename } from "node:path";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration, formatReadings } from "#src/api/calibration-summary.ts";
 import { DesignError } from "#src/api/design-error.ts";
+import { printDesign } from "#src/api/print-design.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { isMatch } from "#src/core/calibration/format-comparison.ts";
 import { findUnread } from "#src/core/compile/results/find-unread.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
@@ -52,7 +52,7 @@ export async function calibrateFile(
     const hint =
       out === undefined && report.changes.length > 0 ? ["", "To save the calibrated design, add --out FILE."] : [];
     const summary = [...formatCalibration(original, report), ...hint].join("\n");
-    if (out !== undefined) writeDesign(file, out, printDesignFile(design), force);
+    if (out !== undefined) writeDesign(file, out, printDesign(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
     else print(json ? formatJson(report) : summary);
     return exitCodeFor(check && (!isFitted || findUnread(original) !== null));

@@ -1,5 +1,6 @@
+import { nodeName } from "#src/core/design/names.ts";
 import { groupBy } from "#src/core/util/collections.ts";
-import type { ParsedNote, TextRange } from "../text-syntax/parsed-text.ts";
+import type { ParsedNote, ParsedView, TextRange } from "../text-syntax/parsed-text.ts";
 import { titleIn } from "../with-wording.ts";
 import type { Comparison } from "./compare-text.ts";
 import { contains, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
@@ -12,13 +13,13 @@ interface Subject {
 
 /**
  * Removes the comments about deleted items: those on or directly above a line whose subjects are all deleted, those in
- * the block of a deleted journey or view, and those that follow or name a deleted component on its line.
+ * the block of a deleted group, journey, or view, and those that follow or name a deleted component on its line.
  */
 export function removeOrphanedComments(comparison: Comparison): readonly Patch[] {
   const { text, parsed, mentions, wanted } = comparison;
   const lineStartOf = ({ at }: { readonly at: TextRange }): number => lineAt(text, at.from).from;
   const blocks = listBlocks(comparison);
-  const deletedBlocks = blocks.filter(({ isDeleted }) => isDeleted);
+  const deletedBlocks = [...blocks, ...listGroups(comparison)].filter(({ isDeleted }) => isDeleted);
   const components = mentions.map((mention) => ({ ...mention, isDeleted: !wanted.nodes.has(mention.node) }));
   const componentsByLine = groupBy(components, lineStartOf);
   // Later entries win: a line is about its block, or else its connections, or else its components.
@@ -54,6 +55,26 @@ export function removeOrphanedComments(comparison: Comparison): readonly Patch[]
     if (!subjectsByLine.has(lineStartOf(note))) deletedLines.add(lineStartOf(note));
   }
   return patches;
+}
+
+/** Returns the comments in a view's block, except those that follow a deleted component. */
+export function keptViewComments({ text, mentions, design, wanted }: Comparison, view: ParsedView): readonly string[] {
+  const deletedNames = mentions
+    .filter(({ node }) => !wanted.nodes.has(node))
+    .flatMap(({ at, node }) => [sliceOf(text, at), nodeName(design, node)].map(wordsOf));
+  const lineEnds = view.members
+    .filter(({ name }) => deletedNames.includes(wordsOf(name)))
+    .map(({ at }) => text.slice(at.to, lineAt(text, at.to).to).replace(/^[\s,;]+/, ""));
+  return view.comments.filter((comment) => !lineEnds.includes(comment));
+}
+
+/** A group's block stays as long as one of its members does. */
+function listGroups({ mentions, wanted }: Comparison): readonly Subject[] {
+  const kept = mentions.filter(({ node }) => wanted.nodes.has(node));
+  return mentions.flatMap(({ node, body }) => {
+    if (body === undefined) return [];
+    return { at: body, isDeleted: !wanted.nodes.has(node) && !kept.some(({ at }) => contains(body, at.from)) };
+  });
 }
 
 /** Pads each word with spaces, so that a search matches only whole words. */

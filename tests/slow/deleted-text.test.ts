@@ -1,0 +1,180 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { unwrapOrThrow } from "#src/api/design-error.ts";
+import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
+import { removeRecord } from "#src/core/design/commands/edit-record.ts";
+import { removeItems, withoutDependents } from "#src/core/design/commands/remove-items.ts";
+import { designFileSchema } from "#src/core/design/design-schema.ts";
+import { type Design, type TableName, tableNames } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile, readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { isOnCanvas } from "#src/core/design/ids.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { currentWording } from "#src/io/live-text/current-wording.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
+import { applyCommand } from "#tests/support/design/apply-command.ts";
+import { plantWords } from "#tests/support/io/planted-words.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { decodeOutputs } from "./decode-outputs.ts";
+
+const measurements = [{ ratePerSecond: 5, meanMs: 20 }];
+const position = { x: 0, y: 900 };
+const route = [{ caller: "api", calls: [{ edge: "query" }] }];
+
+/** Has only what the file format requires. The schema supplies the text fields. */
+const skeleton = {
+  format: "plimsoll",
+  version: 1,
+  $schema: "schema.json",
+  name: "Shop",
+  text: { lines: [] },
+  journeys: [
+    { id: "browse", source: "users", ratePerSecond: 10, route: [], measurements: [] },
+    { id: "buy", source: "users", ratePerSecond: 5, route, measurements },
+  ],
+  nodes: [
+    { id: "users", kind: "client", measurements: [] },
+    { id: "api", kind: "service", measurements },
+    { id: "store", kind: "service", measurements: [] },
+    { id: "billing", kind: "service", measurements },
+  ],
+  edges: [
+    { id: "visit", source: "users", target: "api" },
+    { id: "query", source: "api", target: "store" },
+    { id: "charge", source: "api", target: "billing" },
+  ],
+  annotations: [
+    { id: "note", type: "note", position },
+    { id: "routes", type: "text", position, shows: "endpoints", text: "" },
+    { id: "rows", type: "text", position, shows: "entity", of: "order", text: "" },
+    { id: "steps", type: "text", position, shows: "steps", of: "browse", text: "" },
+  ],
+  scenarios: [{ id: "swap", question: { type: "swap", target: "store" } }],
+  decisions: [{ id: "choice" }],
+  entities: [{ id: "order" }],
+  endpoints: [{ id: "post", method: "POST" }],
+  views: [
+    { id: "overview", members: ["api", "billing"], annotations: [] },
+    { id: "detail", members: ["api"], annotations: [{ id: "remark", type: "note", position }] },
+  ],
+  images: [],
+};
+
+const deletableIds: Readonly<Record<TableName, readonly string[]>> = {
+  journeys: ["buy"],
+  nodes: ["billing"],
+  edges: ["charge"],
+  annotations: ["note"],
+  scenarios: ["swap"],
+  decisions: ["choice"],
+  entities: ["order"],
+  endpoints: ["post"],
+  views: ["detail"],
+  images: [],
+};
+
+const pathsByWord = new Map<string, string>();
+
+/** Uses only letters, because the text syntax reads digits as amounts. */
+function wordFor(path: string): string {
+  const letters = String(pathsByWord.size).replace(/\d/g, (digit) => "bcdfghjklm".charAt(Number(digit)));
+  const word = `zqxv${letters}vw`;
+  pathsByWord.set(word, path);
+  return word;
+}
+
+/** Adds the copies that the editor makes: the text with comments, the rows of tables, and an accepted risk. */
+function withCopies(design: Design): Design {
+  const name = design.nodes.get("billing")?.name ?? "";
+  const wording = currentWording({ ...design, text: { lines: [] } });
+  const lines = (wording.lines ?? []).flatMap((line) => {
+    if (!line.includes(`-> ${name}`)) return line;
+    return [`# ${wordFor("nodes.3.leadingComment")}`, `${line} # ${wordFor("nodes.3.trailingComment")}`];
+  });
+  const text = { ...wording, lines: [...lines, `# ${wordFor("text.comment")}`] };
+  const risk = { finding: { rule: "spof", at: ["billing"] }, title: name, reason: wordFor("nodes.3.acceptedRisk") };
+  return applyCommand(withLiveTables({ ...design, text }, catalog), acceptFinding, risk);
+}
+
+const planted = withCopies(unwrapOrThrow(readDesignValue(plantWords(designFileSchema, skeleton, wordFor), kinds)));
+
+interface Owner {
+  readonly path: string;
+  readonly remove: (design: Design) => Design;
+}
+
+function removeOwner(design: Design, table: TableName, id: string): Design {
+  if (!design[table].has(id)) return design;
+  if (isOnCanvas(design, id)) return applyCommand(design, removeItems, { ids: [id] });
+  const removed = applyCommand(design, (each) => removeRecord(each, table as "journeys", id), null);
+  return withoutDependents(removed, new Set(), new Set([id]));
+}
+
+const owners: Owner[] = [
+  { path: "about.", remove: (design) => omit(design, "about") },
+  ...tableNames.flatMap((table) =>
+    deletableIds[table].map((id) => ({
+      path: `${table}.${[...planted[table].keys()].indexOf(id)}.`,
+      remove: (design: Design) => finishEdit(design, removeOwner(design, table, id)),
+    })),
+  ),
+];
+
+/** Saves and reopens the design, so that nothing can rely on having seen the edit. */
+function deleteAll(deleted: readonly Owner[]): Design {
+  const design = deleted.reduce((current, { remove }) => remove(current), planted);
+  return unwrapOrThrow(readDesignFile(printDesignFile(design), kinds));
+}
+
+function pathsIn(text = ""): readonly string[] {
+  const lowercase = text.toLowerCase();
+  return [...pathsByWord].flatMap(([word, path]) => (lowercase.includes(word) ? path : []));
+}
+
+function ownedBy(deleted: readonly Owner[], paths: readonly string[]): readonly string[] {
+  return paths.filter((path) => deleted.some((owner) => path.startsWith(owner.path)));
+}
+
+test("every text field of the schema has an owner to delete, and is sent until then", () => {
+  const paths = [...pathsByWord.values()];
+  const fieldsOf = (all: readonly string[]) => new Set(all.map((path) => path.replace(/\.\d+/g, "")));
+  expect(fieldsOf([...ownedBy(owners, paths), "text.comment"])).toEqual(fieldsOf(paths));
+  expect(paths).toContain("nodes.3.trailingComment");
+  expect(pathsIn(printOutgoingDesign(planted, currentWording(planted)))).toEqual(paths);
+});
+
+test("the design file has no word of any deleted owners, in any order", () => {
+  fc.assert(
+    fc.property(fc.shuffledSubarray(owners), (deleted) => {
+      const design = deleteAll(deleted);
+      expect(ownedBy(deleted, pathsIn(printOutgoingDesign(design, currentWording(design))))).toEqual([]);
+    }),
+    { numRuns: bySize({ small: 20, full: 300 }) },
+  );
+});
+
+test("no decoded output has a word of a deleted owner, although the stored design does", async () => {
+  expect(pathsIn(printDesignFile(deleteAll(owners)))).toEqual(
+    expect.arrayContaining(["nodes.3.name", "nodes.3.acceptedRisk", "journeys.1.name", "endpoints.0.path"]),
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.shuffledSubarray(owners), async (deleted) => {
+      const outputs = await decodeOutputs(deleteAll(deleted));
+      const formatsWith = (path: string) =>
+        [...outputs.keys()].filter((name) => pathsIn(outputs.get(name)).includes(path));
+      for (const [name, text] of outputs) {
+        expect(ownedBy(deleted, pathsIn(text)), name).toEqual([]);
+        expect(pathsIn(text), name).not.toEqual([]);
+      }
+      // No format displays this field, so finding it proves that the embedded design was decoded.
+      expect(formatsWith("edges.0.from")).toEqual(
+        expect.arrayContaining([".svg", ".png", ".html", ".pdf", ".drawio", ".excalidraw", "link", "clipboard"]),
+      );
+      expect(formatsWith("text.comment")).toEqual([".json", "link", "library"]);
+    }),
+    { examples: [[owners]], numRuns: bySize({ small: 1, full: 10 }), endOnFailure: true },
+  );
+});
