@@ -6,6 +6,7 @@ import { rateGuesses } from "#src/core/assumptions/rate-guesses.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { commentMark } from "../text-syntax/tokens.ts";
 import { formatPercent } from "../text-syntax/write-amounts.ts";
 import { roleAt } from "./explicit-facts.ts";
 import { lineAt } from "./text-patches.ts";
@@ -54,7 +55,7 @@ function nodeHint({ record, values, label, reason }: Guess, own: readonly NodeMe
 }
 
 /** Options run to the next operator, so they would swallow other text, such as "and writes to db". */
-const operator = /^[ \t]*(?:$|[\r\n,;#|}\]~=→-])/;
+const operator = new RegExp(String.raw`^[ \t]*(?:$|${commentMark}|[\r\n,;|}\]~=→-])`);
 
 /** Returns where options for only this connection can go, or null if there's no such position. */
 function optionsOffset({ arrow, from, to }: Link, { text, mentions }: Reading): number | null {

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { groupBy, lookUpAll } from "#src/core/util/collections.ts";
 import type { ParsedArrow, TextRange } from "../text-syntax/parsed-text.ts";
+import { beforeComment } from "../text-syntax/tokens.ts";
 import { endOfStatement } from "./add-to-text.ts";
 import { type Comparison, onlyIn } from "./compare-text.ts";
 import { contains, gap, indentAt, insert, lineAt, type Patch, remove, sliceOf } from "./text-patches.ts";
@@ -29,7 +30,9 @@ export function removeExtras(comparison: Comparison): readonly Patch[] {
 }
 
 export function commentsIn({ parsed, text }: Comparison, range: TextRange): readonly string[] {
-  return parsed.notes.flatMap(({ at }) => (contains(range, at.from) && text[at.from] === "#" ? sliceOf(text, at) : []));
+  return parsed.notes.flatMap(({ at }) =>
+    contains(range, at.from) && beforeComment(sliceOf(text, at)) === "" ? sliceOf(text, at) : [],
+  );
 }
 
 /** Line order is call order, so a connection must follow the earlier ones of its source. */

@@ -1,4 +1,5 @@
 import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { commentMark } from "../text-syntax/tokens.ts";
 import { writeJourneyHeader } from "../text-syntax/write-amounts.ts";
 import { type Comparison, findMismatches, type Mismatch, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
@@ -115,6 +116,6 @@ export function restateDesign({ text, design, wanted, parsed }: Comparison): rea
   const lines = (parsed.facts ?? []).flatMap(({ at }) => (at ? lineAt(text, at.from) : []));
   if (mismatches.some(isWritten) && lines.length > 0) return lines.map(remove);
   const items = joinNonEmpty(writeDesignFacts(wanted, pathsOf(mismatches)), ", ");
-  const afterComments = /^(?:#.*\n)*/.exec(text)?.[0].length ?? 0;
+  const afterComments = new RegExp(`^(?:${commentMark}.*\n)*`).exec(text)?.[0].length ?? 0;
   return items === "" ? [] : [insert(afterComments, `design (${items})\n`)];
 }

@@ -27,6 +27,7 @@ import { parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
 import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
 import { encodeLineBreaks, quoteText } from "../text-syntax/quoted-text.ts";
+import { commentMark } from "../text-syntax/tokens.ts";
 import { formatPercent, formatRate, writeJourneyName, writeSlos } from "../text-syntax/write-amounts.ts";
 import { explicitFacts, roleAt } from "./explicit-facts.ts";
 import { escapeStrings, writeItems } from "./write-items.ts";
@@ -125,10 +126,12 @@ function readAfterColon(text: string): Partial<ParsedEndpoint> {
 
 const isPlainLabel = (label: string): boolean => label === "" || readAfterColon(label).label === label;
 
+const labelSyntax = new RegExp(String.raw`[\\;{}|<>↔←⇢→⇒(\]]|${commentMark}|(?<!\d),|,(?!\d)|:(?!\S)|-(?=-)`, "g");
+
 /** Quotes would keep inference from reading the label. */
 function escapeLabel(label: string): string {
   if (isPlainLabel(label)) return label;
-  const escaped = encodeLineBreaks(label).replace(/[\\;{}|#<>↔←⇢→⇒(\]]|(?<!\d),|,(?!\d)|:(?!\S)|-(?=-)/g, "\\$&");
+  const escaped = encodeLineBreaks(label).replace(labelSyntax, "\\$&");
   return readAfterColon(escaped).label === label ? escaped : `\\${escaped}`;
 }
 

@@ -4,6 +4,7 @@ import { typeInParentheses } from "./name-qualifiers.ts";
 import { arrow, fence, isSentence, maxWordsInName } from "./parse-pasted-text.ts";
 import { parseStatements } from "./parse-statements.ts";
 import type { ParsedNode } from "./parsed-text.ts";
+import { beforeComment } from "./tokens.ts";
 
 const sampleLength = 50_000;
 const sampleLines = 200;
@@ -57,7 +58,7 @@ export function withoutProse(text: string): { readonly text: string; readonly pr
 }
 
 function contentLines(text: string): readonly string[] {
-  return text.split("\n").filter((line) => !/^\s*(?:#|$)/.test(line) && !fence.test(line));
+  return text.split("\n").filter((line) => beforeComment(line).trim() !== "" && !fence.test(line));
 }
 
 /** A neutral line, such as "redis" or "}", fits in a sketch but is also common in other files. */

@@ -7,6 +7,7 @@ import { designHeader } from "./declarations/parse-declarations.ts";
 import { parseStatements } from "./parse-statements.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";
+import { beforeComment } from "./tokens.ts";
 
 /** A line with more words than this is treated as a sentence, not a name. */
 export const maxWordsInName = 5;
@@ -39,10 +40,10 @@ export function parsePastedText(text: string, design?: Design): PastedText | nul
   if (designDescription.test(text)) return null;
   const unfenced = text.split(/\r\n|[\n\r]/).filter((line) => !fence.test(line));
   const lines = unfenced.filter((line) => line.trim() !== "");
-  // Don't count "#" note lines, unless an arrow comes before the "#".
+  // Don't count a line with a comment, unless an arrow comes before it.
   const countedLines = lines.filter((line) => {
-    const note = line.search(/^\s*#|\s#\s/);
-    return note === -1 || arrow.test(line.slice(0, note));
+    const statement = beforeComment(line);
+    return statement === line || arrow.test(statement);
   });
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
@@ -57,7 +58,7 @@ export function parsePastedText(text: string, design?: Design): PastedText | nul
 
 /** A sentence that the text syntax understands, such as "API reads from Redis.", is a statement. */
 export function isSentence(line: string): boolean {
-  if (arrow.test(line) || /[#{}"[\]]/.test(line)) return false;
+  if (arrow.test(line) || beforeComment(line) !== line || /[#{}"[\]]/.test(line)) return false;
   const { nodes, arrows } = parseTextSyntax(line);
   const isLong = nodes.some(({ name }) => name.split(" ").length > maxWordsInName);
   return isLong || /[?!:]\s*$/.test(line) || (arrows.length === 0 && / \S{1,40}\.\s*$/.test(line));

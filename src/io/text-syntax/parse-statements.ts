@@ -26,15 +26,15 @@ import { decodeLineBreaks } from "./quoted-text.ts";
 import { mergeAmounts } from "./read-amounts.ts";
 import { takeLabel } from "./read-label.ts";
 import { type ArrowToken, Chain } from "./statement-chain.ts";
-import { type Token, takeToken } from "./tokens.ts";
+import { commentMark, type Token, takeToken } from "./tokens.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
 
 const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
 /** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */
 const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}\)){1,200},[^()\n]{0,200}))/y;
 
-const arrowStart = /^[^\r\n;,#]/;
-const continuation = /^[^\r\n;#]/;
+const arrowStart = new RegExp(String.raw`^(?!${commentMark})[^\r\n;,]`);
+const continuation = new RegExp(String.raw`^(?!${commentMark})[^\r\n;]`);
 
 export const missingBrace = "Add the closing brace.";
 

@@ -1,20 +1,25 @@
 import { Cursor } from "./cursor.ts";
 import type { ParsedView, ViewMember } from "./parsed-text.ts";
 import { takeQuoted } from "./quoted-text.ts";
+import { commentMark } from "./tokens.ts";
 
 /** The keyword is lowercase, so "View layer {" is a group. The name is empty while the user replaces it. */
-const header =
-  /([^\S\r\n]{0,16})view[^\S\r\n]((?:"[^"\r\n]{0,400}"|(?!--|:\s|\s#)[^"{};,<>→←↔⇢⇒\r\n]){1,400})(?:\r?\n[ \t]{0,16})?\{/;
+const header = new RegExp(
+  String.raw`([^\S\r\n]{0,16})view[^\S\r\n]((?:"[^"\r\n]{0,400}"|(?!--|:\s|${commentMark})[^"{};,<>→←↔⇢⇒\r\n]){1,400})(?:\r?\n[ \t]{0,16})?\{`,
+);
 
 /** A block is a group if it contains an arrow, an instance count, or another block, or if an arrow follows it. */
-const body =
-  /((?:"[^"\r\n]*"|(?<=\s)#.*(?!.)|(?!--|(?<=\s)#| x\d+\b)[^"{}<>→←↔⇢⇒]|"(?![^"\r\n]*")){0,200000})(\}(?![ \t]*[-~=.<→])|$)/;
+const body = new RegExp(
+  String.raw`((?:"[^"\r\n]*"|${commentMark}.*(?!.)|(?!--|${commentMark}| x\d+\b)[^"{}<>→←↔⇢⇒]|"(?![^"\r\n]*")){0,200000})(\}(?![ \t]*[-~=.<→])|$)`,
+);
 
 const block = new RegExp(header.source + body.source, "y");
 
 /** Matches a comment, or else a member: a list marker, "journey", and a name that can have quotes and an ID. */
-const item =
-  /(#.*)|(?:[-*•] )?(journey )?(?:((?:"[^"\r\n]*")+|“[^”\r\n]{0,400}”)(?:@([^\s,;]+))?|([^\s,;](?:(?!\s#)[^,;\r\n])*))/g;
+const item = new RegExp(
+  String.raw`(${commentMark}.*)|(?:[-*•] )?(journey )?(?:((?:"[^"\r\n]*")+|“[^”\r\n]{0,400}”)(?:@([^\s,;]+))?|([^\s,;](?:(?!${commentMark})[^,;\r\n])*))`,
+  "g",
+);
 
 const unquote = (text: string): string => takeQuoted(new Cursor(text)) ?? text;
 

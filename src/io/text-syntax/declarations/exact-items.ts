@@ -7,11 +7,14 @@ import type { Draft, RecordFacts } from "../design-draft.ts";
 import type { PairField } from "../facts/setting-pairs.ts";
 import { nameKeyOf } from "../node-name-index.ts";
 import type { CallOptions, ExactFact, ParsedNode, TextRange, Warn } from "../parsed-text.ts";
+import { commentMark } from "../tokens.ts";
 import { type Facts, fieldsOf, fromFacts, guessKeyOf, mapReferences, readFact, toFacts } from "./record-facts.ts";
 
 /** Matches one item after a colon or a comma. Its value can be JSON. */
-export const exactItem =
-  /(?:(?<=: )(?:"[^"\n]{0,1200}"|\{[^{}\n]{0,8000}\}|\[[^[\]\n]{0,8000}\])|(?<=\d),(?=\d)|(?![-~=.]{1,3}>)[^,;{}[\]|#\r\n]){0,400}/y;
+export const exactItem = new RegExp(
+  String.raw`(?:(?<=: )(?:"[^"\n]{0,1200}"|\{[^{}\n]{0,8000}\}|\[[^[\]\n]{0,8000}\])|(?<=\d),(?=\d)|(?![-~=.]{1,3}>|${commentMark})[^,;{}[\]|#\r\n]){0,400}`,
+  "y",
+);
 
 /** The values that can follow a connection's colon. "order: 1" is a common label, so that setting has a longer title. */
 export const callFields: readonly PairField[] = [

@@ -2,6 +2,7 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { kindsByTitle } from "../name-qualifiers.ts";
 import type { ParsedDeclarations, Statement, TextError, TextRange } from "../parsed-text.ts";
 import { quoteText } from "../quoted-text.ts";
+import { commentMark } from "../tokens.ts";
 import { bareName, type Facts, fieldsOf, readFact, type Subject } from "./record-facts.ts";
 
 export const designHeader = /^[ \t]*design (".*") \{[ \t]*$/m;
@@ -14,7 +15,7 @@ const heads: readonly (readonly [Statement["subject"], RegExp])[] = [
   ["edges", new RegExp(`^(${word}) (?:[-~=]|\\.\\.)> (${word})(?:: (.*))?$`, "d")],
   ["nodes", new RegExp(`^(${word})()(?: \\((.*)\\))?$`, "d")],
 ];
-const noteLine = new RegExp(`^(?:(${word}) )?# (.*)`, "d");
+const noteLine = new RegExp(`^(?:(${word}) )?${commentMark} (.*)`, "d");
 
 const guessMark = /^\[guess (\S+): (.*)\]$/;
 /** The marks of a record that has no guesses, and of one that inference never changes. */
