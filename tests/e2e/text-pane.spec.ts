@@ -1,6 +1,7 @@
+import { inflateRawSync } from "node:zlib";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { componentNode, designName, openHome, savedIndicator } from "./support/editor.ts";
+import { captureDownload, componentNode, designName, openHome, savedIndicator } from "./support/editor.ts";
 import { button, goToPhase, pressButton, startInterview } from "./support/interview.ts";
 import { collectPageErrors, expect, test } from "./support/test.ts";
 
@@ -87,6 +88,18 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
   await page.reload();
   await editor(page).waitFor();
   await expectText(page, `${renamed} # just typed`);
+
+  await componentNode(page, "Seat lock").click();
+  await page.keyboard.press("Delete");
+  const file = String((await captureDownload(page, () => page.keyboard.press("Control+Shift+S"))).bytes);
+  await button(page, "Share").click();
+  await page.getByRole("tab", { name: /^Link/ }).click();
+  const link = await page.getByRole("textbox", { name: "Share link" }).inputValue();
+  const linked = String(inflateRawSync(Buffer.from(link.replace(/.*d1\./, ""), "base64url")));
+  for (const sent of [file, linked]) {
+    expect(sent).toContain("# just typed");
+    expect(sent).not.toMatch(/seat.lock/i);
+  }
 });
 
 test("the pane works by keyboard, and its keys don't reach the canvas", async ({ page }) => {

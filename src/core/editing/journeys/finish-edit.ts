@@ -5,6 +5,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { removeOutdatedTitles } from "#src/core/design/text/remove-outdated-titles.ts";
+import { renameDefaultJourneys } from "#src/core/design/text/rename-default-journeys.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
 import { clearReplacedRates } from "./clear-unread.ts";
@@ -15,7 +16,8 @@ import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
 
 /** Updates the guesses after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
 export function finishEdit(before: Design, drawn: Design): Design {
-  const edited = confirmRedrawnFlow(before, removeOutdatedTitles(before, drawn));
+  const renamed = removeOutdatedTitles(before, renameDefaultJourneys(before, drawn));
+  const edited = confirmRedrawnFlow(before, renamed);
   const isKept = ({ id, source, target, drawnOnly }: DesignEdge): boolean => {
     const edge = edited.edges.get(id);
     return edge?.source === source && edge.target === target && edge.drawnOnly === drawnOnly;
