@@ -3,7 +3,10 @@ export function chooseFiles(onChoose: (files: readonly File[]) => void): void {
   openPicker({ multiple: true }, onChoose);
 }
 
-function openPicker(options: Partial<HTMLInputElement>, onChoose: (files: readonly File[]) => void): void {
+function openPicker(
+  options: { multiple?: true; webkitdirectory?: true },
+  onChoose: (files: readonly File[]) => void,
+): void {
   const input = Object.assign(document.createElement("input"), { type: "file", ...options });
   input.addEventListener("change", () => onChoose([...(input.files ?? [])]));
   input.click();

@@ -17,7 +17,9 @@ import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
 /** Updates the guesses after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
 export function finishEdit(before: Design, drawn: Design): Design {
   const renamed = removeOutdatedTitles(before, renameDefaultJourneys(before, drawn));
-  const edited = confirmRedrawnFlow(before, renamed);
+  // Text decides for itself which of its rates are unread.
+  const rated = before.text === drawn.text ? clearReplacedRates(before, renamed) : renamed;
+  const edited = confirmRedrawnFlow(before, rated);
   const isKept = ({ id, source, target, drawnOnly }: DesignEdge): boolean => {
     const edge = edited.edges.get(id);
     return edge?.source === source && edge.target === target && edge.drawnOnly === drawnOnly;
