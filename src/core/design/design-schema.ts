@@ -154,6 +154,8 @@ export const journeySchema = recordOf({
 
 const provenance = { from: v.exactOptional(longText), imported: v.exactOptional(freeSettings) };
 
+const pathList: v.GenericSchema<unknown, readonly string[]> = listOf(label, limits.unreadSources);
+
 export const nodeSchema = recordOf({
   id: idSchema,
   kind: v.pipe(
@@ -172,7 +174,7 @@ export const nodeSchema = recordOf({
   guessed: v.exactOptional(rulesByName),
   unconfirmed: v.exactOptional(choice(["rate", "caller"])),
   unreadRate: v.exactOptional(flag),
-  unreadSources: v.exactOptional(listOf(label, limits.unreadSources)),
+  unreadSources: v.exactOptional(pathList),
   traits: v.exactOptional(traitsSchema("nodes")),
   ranges: v.exactOptional(rangesByName),
   measurements: v.exactOptional(nodeMeasurementsSchema),
