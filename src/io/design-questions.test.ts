@@ -63,3 +63,13 @@ it("solves the answers after one that changes the verdict only if their results 
   expect(answers.map(({ result }) => result.passed)).toEqual([true, false, true]);
   expect(answers.map(({ text }) => early.includes(text))).toEqual([true, true, false]);
 });
+
+it.each([
+  ["writes", true],
+  ["4 writes", false],
+  ["x3 per order", false],
+  ["5% of orders", false],
+])("asks about a call only if its label has no amount: %s", (label, isAsked) => {
+  const state = solve(sketchFrom(`users 2k/s -> api -> postgres, mysql: ${label}`));
+  expect(questionsOf(state, []).some(({ question }) => question.endsWith("call MySQL?"))).toBe(isAsked);
+});

@@ -2,6 +2,7 @@ import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts"
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { hasUserTraffic } from "#src/core/design/guesses.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { hasLabeledAmount } from "#src/core/inference/rules/guess-from-labels.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import { edgeUsesOf, isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
@@ -57,6 +58,7 @@ function isOpen(design: Design, edge: DesignEdge): boolean {
   return (
     edge.guessed !== undefined &&
     !hasUserTraffic(edge) &&
+    !hasLabeledAmount(edge) &&
     callsAt(design, "source", edge.source).filter(({ target }) => target === edge.target).length === 1
   );
 }

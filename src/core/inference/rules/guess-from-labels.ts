@@ -1,3 +1,4 @@
+import type { DesignEdge } from "#src/core/design/document.ts";
 import { amountOf, decimal, digits, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
@@ -88,6 +89,12 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
   else if (fraction !== null && fraction <= 1)
     guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", fraction, "label");
   else if (times <= maxCalls && after !== "86") guess(edge, "calls", times, "label");
+}
+
+/** Returns true if a guess only repeats a number that the label states, as in "4 writes". */
+export function hasLabeledAmount({ name = "", guessed = {} }: DesignEdge): boolean {
+  if (guessed["batch"] === "label") return batchSize.test(name.toLowerCase());
+  return /\d/.test(name) && (guessed["calls"] === "label" || guessed["weight"] === "label");
 }
 
 /** Reads "5%" or "1 in 20". */
