@@ -29,7 +29,10 @@ export function restateNodes(comparison: Comparison, hasGuessedTypes = false): r
     const own =
       mentions.findLast(hasValues) ?? mentions.find(({ at }) => !blocks.some((each) => contains(each.header, at.to)));
     if (own === undefined) return insert(0, `${comparison.nameOf(id)}\n`);
-    const typed = sliceOf(text, own.span);
+    // Parentheses after a colon, as in "api: x4", would turn its amounts into a note.
+    const beforeColon = /^(?:\([^()]*\)|[^:()])*(?=:\s)/.exec(text.slice(own.at.to, own.span.to))?.[0];
+    const span = beforeColon === undefined ? own.span : { ...own.span, to: own.at.to + beforeColon.length };
+    const typed = sliceOf(text, span);
     const { bare, listed } = writeNodeFacts(wanted, id, pathsOf(mismatches));
     const isRepeated = [...bare, ...listed].some((item) => text.slice(own.at.to, own.span.to).includes(item));
     // A second rate would override a schedule, but leave the schedule in the text.
@@ -40,7 +43,7 @@ export function restateNodes(comparison: Comparison, hasGuessedTypes = false): r
     if (isRepeated || mismatches.some(isBlocked)) return stripValues(comparison, mentions);
     const items = listed.join(", ");
     const withItems = typed.endsWith(")") ? `${typed.slice(0, -1)}, ${items})` : `${typed} (${items})`;
-    return { ...own.span, text: [items === "" ? typed : withItems, ...bare].join(" ") };
+    return { ...span, text: [items === "" ? typed : withItems, ...bare].join(" ") };
   });
 }
 

@@ -131,12 +131,13 @@ function repair(start: Comparison): Comparison {
 
 function rename(
   { design }: Reading,
-  { at, name, node, typeText, isQuoted }: NodeMention,
+  { at, name, nameEndAt, node, typeText, isQuoted }: NodeMention,
   text: string,
 ): readonly Patch[] {
   const isInName = typeText && design.nodes.get(node)?.name?.endsWith(`(${typeText.text})`);
   return [
     name === "" && !isQuoted ? insert(at.from, `${text} `) : { ...at, text },
+    ...(nameEndAt ? [remove(nameEndAt)] : []),
     ...(isInName ? [remove(typeText.at)] : []),
   ];
 }

@@ -1,4 +1,5 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { digits } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { isClientName, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
@@ -94,10 +95,12 @@ function describesPrevious(text: string, { previous, continuesAmounts, followsLi
   return !/[^su]s$|\)$/i.test(words) && recognizeName(words).kind === null;
 }
 
-/** Returns true for a number after a client's name that has no known unit, as in "users 5k" and "users 5k rsp". */
+const bareRate = new RegExp(String.raw`^[<>≤≥=]?\s?${digits}\s?[km]?(?:\s?(?:req\w*|[rq]\w\w?))?$`, "i");
+
+/** Returns true for a rate that has no known unit, as in "users 5k", "users 5k rsp", and "sensors every 3 ticks". */
 function isMeantAsRate(text: string, nameFrom: number, at: TextRange): boolean {
-  const isBare = /^[<>≤≥=]?\s?[\d.,]+\s?[km]?(?:\s?(?:req\w*|[rq]\w\w))?$/i.test(text.slice(at.from, at.to));
-  return isBare && isClientName(text.slice(nameFrom, at.from).replace("(", "").trim());
+  const before = text.slice(nameFrom, at.from).replace("(", "").trim();
+  return /\severy$/i.test(before) || (bareRate.test(text.slice(at.from, at.to)) && isClientName(before));
 }
 
 /**
@@ -124,7 +127,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const isContinued = inQuotes === null && context !== null && describesPrevious(rawText, context);
   const { rest, typeText, nameEnd, ...split } = splitName(rawText, from, pairs, {
     subject: inQuotes ?? subjectOf(rawText),
-    followsName: inQuotes !== null || context === null || isContinued || context.continuesAmounts,
+    followsName: inQuotes !== null || isContinued || (context?.continuesAmounts ?? isNamed),
     hasRate: isContinued && statesTraffic(context.previous ?? {}),
     isNamed: inQuotes !== null || isContinued,
   });
@@ -138,6 +141,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const typed = decodeLineBreaks(words).replace(/\s+/g, " ").trim();
   const plain = context === null ? typed : withoutMarkup(typed);
   const at = { from: inQuotes === null ? from + nameFrom : start, to: from + rest };
+  const nameEndFrom = from + rawText.indexOf(nameEnd ?? "", rest);
   const count = before === null ? {} : { instances: before.instances };
   const amounts = locateFacts([leading.amounts, split.amounts].reduce(mergeAmounts, count), rawText, from);
   const unknown = findUnknownAmount(rawText.slice(nameFrom, rest), from + nameFrom, "it stays in the name");
@@ -149,6 +153,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,
       ...(id && { id, hasExactId: true }),
+      ...(nameEnd && { nameEndAt: { from: nameEndFrom, to: nameEndFrom + nameEnd.length } }),
       ...(typeText && { typeText }),
       ...amounts,
     },

@@ -108,6 +108,8 @@ export interface ParsedNode extends Amounts {
   readonly at: TextRange;
   /** The name with all its values. Absent in Mermaid. */
   readonly span?: TextRange;
+  /** The name's last word, if an amount precedes it, as in "orders x4 service". */
+  readonly nameEndAt?: TextRange;
   /** The label or call options that follow, from the colon on. */
   readonly labelAt?: TextRange;
   /** A group's braces and their contents. */

@@ -60,6 +60,8 @@ const requests =
 /** A rate of these is a rate of writes. */
 const writtenItems = "(?:message|msg|event|job|order|upload|span|sample|record|log|email)s?";
 const operation = "(reads?|writes?)";
+/** In "80% reads 5k/s", the rate is a total. A percentage above 90 is a client's availability SLO. */
+const notAfterShare = String.raw`(?<!(?:^|\s)(?:[1-8]?\d|90)%\s)`;
 const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:(\s(?:at\s)?peak)|\s(?:avg|(?:on\s)?average))?`;
 
 /** In "5k/s growing to 20k/s", the second rate doesn't add to the first. */
@@ -142,7 +144,9 @@ const suffixes: readonly Suffix<Amounts>[] = [
   suffix(String.raw`(?:(peak)|avg|average)(?:\sof)?\s${rate}`, ([peak, ...groups], before) =>
     readRate(groups.with(5, peak ?? groups[5]), undefined, before),
   ),
-  suffix(String.raw`(?:${operation}\s)?${rate}`, ([verb, ...groups], before) => readRate(groups, verb, before)),
+  suffix(String.raw`(?:${notAfterShare}${operation}\s)?${rate}`, ([verb, ...groups], before) =>
+    readRate(groups, verb, before),
+  ),
   suffix(String.raw`${rate}\s${operation}`, (groups, before) => readRate(groups, groups[6], before)),
 ];
 

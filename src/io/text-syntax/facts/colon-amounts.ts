@@ -2,7 +2,7 @@ import { hasKeys } from "#src/core/util/collections.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "../parsed-text.ts";
 import type { ParsedLabel } from "../read-label.ts";
 import { findUnknownAmount } from "../unknown-amount.ts";
-import { isClientName, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
+import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
 
 interface ColonAmounts {
   /** Null if the text is a note or a label. */
@@ -10,7 +10,7 @@ interface ColonAmounts {
   readonly warnings: readonly ParseWarning[];
 }
 
-/** With more unknown words, the text is a note, as in "postgres: 2 TB by the end of next year". */
+/** With more unknown words, the text is a note, as in "postgres: 4 shards by the end of next year". */
 const maxUnknownWords = 3;
 
 /** Reads the amounts after a colon that describe the component, as in "users: 5k/s sustained". */
@@ -33,7 +33,8 @@ export function readColonAmounts(
   const leftovers = rest === 0 ? after : [{ from: 0, to: rest }, ...after];
   const read = { amounts, warnings: warnAboutLeftovers({ amounts, leftovers }, text, at.from) };
   const unknownWords = leftovers.flatMap(({ from, to }) => text.slice(from, to).split(/\s+/));
-  const isMostlyAmounts = hasKeys(amounts) && rest === 0 && unknownWords.length <= maxUnknownWords;
+  const startsWithAmount = rest === 0 && hasKeys(amounts) && !isUnlabeled(amounts);
+  const isMostlyAmounts = startsWithAmount && unknownWords.length <= maxUnknownWords;
   if (isOnConnection) return isMostlyAmounts && amounts.hitRatio !== undefined && /hit/i.test(text) ? read : none;
 
   const startsChain = /^[ \t]*[-–—~=→⇢]/.test(source.slice(at.to, at.to + 16));

@@ -30,7 +30,7 @@ const mayHaveAmount = /\d|-az\b|(?:^|\s)(?:with|every)\s|\b(?:read|write)s?\b/i;
 /** Punctuation can follow an amount directly, as in "5k/s?". "Write heavy" is one term, and not a rate's operation. */
 const wordEnd = /[^\s,](?=,?\s|[.?!+*]{1,3}(?:\s|$))(?!(?<=reads?|writes?)\s(?:heavy|mostly|intensive|domina))/gi;
 
-/** After a bare duration, size, or percentage, these words say what it measures, as in "500ms lag" and "70% cpu". */
+/** After a bare duration or percentage, these words say what it measures, as in "500ms lag" and "70% cpu". */
 const measureName = new RegExp(
   `^(?:${[
     "of|reads?|writes?|cpu|mem(?:ory)?|disk|heap|load|utili[sz]\\w+|usage|used|busy|idle|full|free|headroom|growth|spot|compress\\w+",
@@ -40,6 +40,9 @@ const measureName = new RegExp(
   ].join("|")})\\b`,
   "i",
 );
+
+/** These resemble counts, but before another word they name a standard, as in "x264 encoder". */
+export const standardName: RegExp = /\bx(?:86|26[45]|509)$/i;
 
 /**
  * Reads all amounts in a text, also those that unknown words follow, as in "api x4 stateless 20 ms".
@@ -67,10 +70,9 @@ export function scanAmounts(text: string, context: AmountContext, isNamed: boole
 
 /** Returns false if the words after a phrase change its meaning, or show that it's part of a name. */
 function standsAlone(amounts: Amounts, phrase: string, words: string, subject: string): boolean {
-  const { latencyMs, mayBeTtl: _, percentage, ...labeled } = amounts;
-  const endsUnlabeled = (latencyMs ?? percentage) !== undefined && /\d\s?(?:%|[a-zµμ]+)$/i.test(phrase);
-  const lastAmount = endsUnlabeled ? readAmounts(/\d[\d.,]*\D*$/.exec(phrase)?.[0] ?? "").amounts : {};
-  if ((lastAmount.latencyMs ?? lastAmount.percentage) !== undefined && measureName.test(words)) return false;
+  const lastNumber = /\d[\d.,]*\D*$/.exec(phrase)?.[0] ?? "";
+  const hasBareValue = (amounts.latencyMs ?? amounts.percentage) !== undefined;
+  if (measureName.test(words) && hasBareValue && isUnlabeled(readAmounts(lastNumber).amounts)) return false;
   // On a server, "500/s max" isn't traffic.
   if (amounts.rates !== undefined) return !/^(?:max|cap\b|ceiling|per\s)/i.test(words) || maySend(subject);
   if (amounts.readFraction !== undefined) return true;
@@ -78,11 +80,18 @@ function standsAlone(amounts: Amounts, phrase: string, words: string, subject: s
   // These are names: "last 24h cache", "linux x64 runner", and "image 2x scaler service".
   const endsName = recognizeName(words).kind !== null;
   const isTyped = recognizeName(subject).kind !== null;
-  if (!hasKeys(labeled)) return !endsName;
-  if (/\bx86$/i.test(phrase) || (/\bx64$/i.test(phrase) && endsName)) return false;
+  if (isUnlabeled(amounts)) return !endsName;
+  if (standardName.test(phrase) || (/\bx64$/i.test(phrase) && endsName)) return false;
   if (findUnknownAmount(`${phrase} ${words}`, 0).length > 0) return true;
+  // Unlike "1 replica", "2x" and "a server" are also ordinary words.
   if (/\d[^\dx×]|\d$/i.test(phrase)) return !endsName;
   return isTyped && !endsName && amounts.instances !== 1;
+}
+
+/** Returns true if the only amounts are a duration, a percentage, or a size, which can measure anything. */
+export function isUnlabeled({ latencyMs, mayBeTtl: _, percentage, facts = [], ...labeled }: Amounts): boolean {
+  const hasValue = (latencyMs ?? percentage ?? facts[0]) !== undefined;
+  return hasValue && !hasKeys(labeled) && facts.every(({ key }) => key === "size");
 }
 
 export function isClientName(name: string): boolean {

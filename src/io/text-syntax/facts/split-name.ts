@@ -5,12 +5,19 @@ import { hasKeys } from "#src/core/util/collections.ts";
 import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
-import { mergeAmounts, readAmounts } from "../read-amounts.ts";
+import { mergeAmounts, readAmounts, readCountBefore } from "../read-amounts.ts";
 import { wordEnds } from "../read-suffixes.ts";
 import { findUnknownAmount, startsWithUnit, unknownValue } from "../unknown-amount.ts";
 import { designFields } from "./design-facts.ts";
 import { isRuntime } from "./fact-phrases.ts";
-import { type AmountContext, isClientName, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
+import {
+  type AmountContext,
+  isClientName,
+  scanAmounts,
+  standardName,
+  statesTraffic,
+  warnAboutLeftovers,
+} from "./scan-amounts.ts";
 import { findField } from "./setting-pairs.ts";
 
 type TypeText = NonNullable<ParsedNode["typeText"]>;
@@ -37,7 +44,7 @@ export function subjectOf(text: string): string {
   return (
     text
       .slice(0, 200)
-      .split(/\(|\s(?:(?:running |runs |hosted |deployed )?on\s|with\s|x?\d|self-|multi-|fargate)/i)[0]
+      .split(/\(|\s(?:(?:running |runs |hosted |deployed )?on\s|with\s|every\s|x?\d|self-|multi-|fargate)/i)[0]
       ?.trim() ?? ""
   );
 }
@@ -47,9 +54,23 @@ export function subjectOf(text: string): string {
  * @param offset the position of `text` in the source, which `pairs` refers to
  */
 export function splitName(text: string, offset: number, pairs: readonly TextRange[], context: NameContext): SplitName {
-  const split = splitAtAmounts(text, offset, pairs, context);
-  const mayHaveMix = !context.hasRate && statesTraffic(split.amounts) && /read|write/i.test(text);
-  return mayHaveMix ? splitAtAmounts(text, offset, pairs, { ...context, hasRate: true }) : split;
+  let split = splitAtAmounts(text, offset, pairs, context);
+  const mayHaveMix = !context.hasRate && /read|write/i.test(text);
+  if (mayHaveMix && [split.amounts, readLeadingFacts(text).amounts].some(statesTraffic))
+    split = splitAtAmounts(text, offset, pairs, { ...context, hasRate: true });
+  return context.isNamed ? split : endAtCountedNoun(split, text, offset);
+}
+
+/** In "3 app servers stateless", the last word would make the count part of the name. */
+function endAtCountedNoun(split: SplitName, text: string, offset: number): SplitName {
+  const name = text.slice(0, split.rest);
+  if (!/^[\d,]+\s[^(]*$/.test(name) || readCountBefore(name) !== null || recognizeName(name).kind !== null)
+    return split;
+  const isCounted = (head: string): boolean => readCountBefore(head) !== null && recognizeName(head).kind !== null;
+  const rest = wordEnds(name).find((end) => isCounted(name.slice(0, end)));
+  if (rest === undefined) return split;
+  const words = name.slice(rest).trimStart();
+  return { ...split, rest, warnings: [unknownValue(words, offset + name.length - words.length), ...split.warnings] };
 }
 
 /** Parentheses that other words follow are part of the name, unless that would hide an amount. */
@@ -101,12 +122,18 @@ function readTrailingAmounts(text: string, offset: number, context: NameContext)
   return { amounts, rest, nameEnd, warnings };
 }
 
-/** Returns true if a word is the noun that a name lacks, as in "mobile 5k/s users". */
+/** Returns true if a word is the noun or product that a name lacks, as in "mobile 5k/s users" and "db x2 mysql". */
 function endsName(name: string, word: string): boolean {
-  if (!/^\p{L}+$/u.test(word) || !/^[^(]+$/.test(name) || endsInTypeNoun(name) || namesProduct(name)) return false;
+  if (!/^\p{L}+$/u.test(word) || !/^[^(]+$/.test(name) || namesProduct(name)) return false;
+  if (namesProduct(word)) return [undefined, roleOfName(word)].includes(roleOfName(name));
+  if (endsInTypeNoun(name)) return false;
   // In "resizer x4 workers", the plural is what the amount counts.
   if (/s$/i.test(word)) return isClientName(word) && !/s$/i.test(name);
   return endsInTypeNoun(word) && !isClientName(name);
+}
+
+function roleOfName(name: string): string | undefined {
+  return catalog.get(recognizeName(name).kind ?? "")?.role;
 }
 
 /** Matches an item of a list. Its commas are in quotes, in JSON, or in a number. */
@@ -242,7 +269,7 @@ function startsName(amounts: Amounts, phrase: string, name: string): boolean {
   if (!/^(?!per\s)\p{L}/iu.test(name)) return false;
   // In "100 rps limiter", the rate isn't traffic.
   if (amounts.rates !== undefined) return !/\b(?:limit|throttl|quota)/i.test(name);
-  if (/^[x×](?!(?:11|64|86|26[45]|509)\b)\d/.test(phrase)) return true;
+  if (/^[x×]\d/.test(phrase)) return !standardName.test(phrase) && !/^x(?:11|64)$/.test(phrase);
   return (amounts.hitRatio ?? amounts.shards ?? amounts.partitions) !== undefined && namesProduct(name);
 }
 

@@ -1,0 +1,200 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { setRate } from "#src/core/design/commands/journey-commands.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";
+import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { parseTextSyntax } from "../parse-text-syntax.ts";
+import type { ParseWarning } from "../parsed-text.ts";
+import { planText } from "../plan-text.ts";
+
+const modelOfText = (text: string) => modelOf(applyTextSyntax(text).design);
+
+function warningsOf(text: string): readonly ParseWarning[] {
+  const { warnings } = planText(parseTextSyntax(text), { design: emptyDesign(), isWholeDesign: true });
+  return warnings.filter(({ isNote }) => !isNote);
+}
+
+test.each([
+  ["customers 5k/s read only", "customers 5k/s 100% reads"],
+  ["customers (5k/s, read-only)", "customers 5k/s 100% reads"],
+  ["customers 5k/s, reads only", "customers 5k/s 100% reads"],
+  ["customers: 5k/s read only", "customers 5k/s 100% reads"],
+  ["5k/s customers read only", "customers 5k/s 100% reads"],
+  ["customers 5k/s all writes", "customers 5k/s 100% writes"],
+  ["customers 5k/s (write only)", "customers 5k/s 100% writes"],
+  ["sensors 5k events/s write only", "sensors 5k events/s"],
+  ["customers 5k/s read heavy", "customers 5k/s", "read heavy"],
+  ["customers 5k/s write heavy", "customers 5k/s", "write heavy"],
+  ["customers 5k/s mostly reads", "customers 5k/s", "mostly reads"],
+  ["customers 5k/s sustained", "customers 5k/s", "sustained"],
+  ["customers 5k/s bursty p99 < 1s ideally", "customers 5k/s p99 < 1s", "bursty", "ideally"],
+  ["customers (5k/s sustained)", "customers 5k/s", "sustained"],
+  ["customers (5k/s) on black friday", "customers 5k/s", "on black friday"],
+  ["customers: about 5k/s", "customers 5k/s", "about"],
+  ["customers 5k/s?", "customers 5k/s", "?"],
+  ["customers 5k/s, 80% reads overall", "customers 5k/s 80% reads", "overall"],
+  ['"Fans" 5k/s bursty', '"Fans" 5k/s', "bursty"],
+  ["users (rate: 5k/s)", "users 5k/s"],
+  ["5k/s from partners", "partners 5k/s"],
+  ["mobile 5k/s users", "mobile users 5k/s"],
+  ["backup job every hour roughly", "backup job every hour", "roughly"],
+  ["x4 api", "api x4"],
+  ["orders x4 service", "orders service x4"],
+  ["cache x3 redis", "cache redis x3"],
+  ["3 app servers stateless", "3 app servers", "stateless"],
+  ["api: x4 stateless", "api x4", "stateless"],
+  ["api (instances: 4 minimum)", "api x4", "minimum"],
+  ["api x4 70% cpu", "api x4", "70% cpu"],
+  ["[api, web] x4 apiece", "[api, web] x4", "apiece"],
+  ["events (kafka, 24 partitions keyed)", "events (kafka, 24 partitions)", "keyed"],
+  ["orders (3 nodes cassandra)", "orders (cassandra, 3 nodes)"],
+  ["mysql with a standby nearby", "mysql with a standby", "nearby"],
+  ["api -> redis: 95% hit rate warm", "api -> redis 95% hit rate", "warm"],
+])("reads %j as %j", (text, plain, ...unknown) => {
+  expect(modelOfText(`${text} -> postgres`)).toEqual(modelOfText(`${plain} -> postgres`));
+  const warnings = warningsOf(`${text} -> postgres`);
+  expect(warnings.map(({ at }) => text.slice(at.from, at.to))).toEqual(unknown);
+  expect(warnings.filter(({ losesRate }) => losesRate)).toEqual([]);
+});
+
+test.each([
+  "Route 53 resolver",
+  "S3 archive",
+  "3D renderer",
+  "24/7 support",
+  "last 24h cache",
+  "5 min rollup",
+  "linux x64 runner",
+  "video x264 encoder",
+  "image 2x upscaler",
+  "admins read only",
+  "api (v2) gateway",
+])("keeps the name %j", (name) => {
+  expect(parseTextSyntax(name).nodes).toMatchObject([{ name }]);
+  expect(warningsOf(name).filter(({ losesRate }) => losesRate)).toEqual([]);
+});
+
+test.each(["api: 5 min deploys", "mysql: 4 shards by the end of the year", "users 1k/s: 5k/s next year"])(
+  "keeps the note in %j",
+  (text) => {
+    expect(parseTextSyntax(text)).toMatchObject({ notes: [{ text: text.split(": ")[1] }], warnings: [] });
+  },
+);
+
+test.each([
+  "users 5k/sek",
+  "users 5kk/s",
+  "users 1,2,3/s",
+  "users -5/s",
+  "users 100-500/s",
+  "users 5k",
+  "users 500 rsp",
+  "users 5k widgets a day",
+  "users (5k/sek)",
+  "users: 5k/sek",
+  "users (speed: 5k/s)",
+  "users 5k/s limit",
+  "users 2/s per device",
+  "users 5k/s growing to 20k/s",
+  "sensors every 3 ticks",
+  "eu 5k/s { web }",
+])("reports the lost rate in %j", (text) => {
+  expect(warningsOf(`${text} -> api`)).toMatchObject([{ losesRate: true }]);
+});
+
+describe("an unknown word after an amount changes nothing", () => {
+  const words = fc.oneof(
+    fc.constantFrom("sustained", "bursty", "roughly", "today", "for now", "überall", "TBD"),
+    fc.stringMatching(/^zq[a-z]{1,8}$/),
+  );
+
+  test("in any order and position of amounts", () => {
+    const amountsByName = {
+      users: ["5k/s", "80% reads", "p99 < 200ms", "99.9% availability"],
+      partners: ["reads 1,200 rps", "30 writes per minute"],
+      api: ["x4", "20 ms", "4 vCPU", "500 rps each"],
+      postgres: ["8 shards", "2 read replicas", "200 GB of data"],
+      kafka: ["5 brokers", "24 partitions", "3 days retention"],
+      redis: ["x3", "92,5% hit rate", "ttl 60s"],
+    };
+    const components = fc
+      .constantFrom(...Object.entries(amountsByName))
+      .chain(([name, amounts]) => fc.tuple(fc.constant(name), fc.shuffledSubarray(amounts, { minLength: 1 })));
+    const forms = fc.constantFrom<(amounts: readonly string[]) => string>(
+      (amounts) => ` ${amounts.join(" ")}`,
+      (amounts) => ` with ${amounts.join(" and ")}`,
+      (amounts) => ` (${amounts.join(", ")})`,
+      (amounts) => ` (${amounts.join(" ")})`,
+      (amounts) => `: ${amounts.join(" ")}`,
+    );
+    const property = fc.property(components, forms, words, fc.nat(), ([name, amounts], form, word, position) => {
+      const index = position % amounts.length;
+      const text = `${name}${form(amounts.with(index, [amounts[index], word].join(" ")))} -> s3`;
+      expect(modelOfText(text), text).toEqual(modelOfText(`${name}${form(amounts)} -> s3`));
+      expect(warningsOf(text).map(({ at }) => text.slice(at.from, at.to))).toContain(word);
+    });
+    fc.assert(property, { seed: 1, numRuns: bySize({ small: 150, full: 3000 }) });
+  });
+
+  const sketches = [...realisticDesigns, ...generatedDesigns(bySize({ small: 5, full: 50 }))];
+  test.each(sketches.filter(({ fileName }) => fileName.endsWith(".line.txt")))("in $id", ({ text }) => {
+    const ends = parseTextSyntax(text).nodes.flatMap(({ at, span = at, rates, instances, shards, hitRatio }) =>
+      (rates ?? instances ?? shards ?? hitRatio) !== undefined && span.to > at.to ? span.to : [],
+    );
+    const expected = modelOfText(text);
+    const property = fc.property(words, (word) => {
+      const changed = ends.reduceRight((rest, end) => `${rest.slice(0, end)} ${word}${rest.slice(end)}`, text);
+      expect(changed).not.toBe(text);
+      expect(modelOfText(changed)).toEqual(expected);
+    });
+    fc.assert(property, { seed: text.length, numRuns: bySize({ small: 1, full: 5 }) });
+  });
+});
+
+describe("a canvas edit", () => {
+  function textAfter<Args>(text: string, command: Command<Args>, args: Args): string {
+    const { design } = editText(emptyDesign(), text);
+    const result = command(design, args);
+    if (!result.ok) throw new Error(result.problem.message);
+    return showText(finishEdit(design, result.value)).text;
+  }
+
+  test.each([
+    ["api x4 stateless", "api", "instances", 6, "api x6 stateless"],
+    ["api (x4 stateless)", "api", "instances", 6, "api (x6 stateless)"],
+    ["api: x4 stateless", "api", "instances", 6, "api: x6 stateless"],
+    ["x4 api", "api", "instances", 6, "x6 api"],
+    ["api x1,200 stateless", "api", "instances", 6, "api x6 stateless"],
+    ["api x4 stateless", "api", "instances", undefined, "api"],
+    ["api 20ms typically", "api", "instances", 6, "api 20ms typically x6"],
+    ["api x4 stateless", "api", "queueLimit", 6, "api x4 stateless (max queue length: 6)"],
+    ["api: x4 stateless", "api", "queueLimit", 6, "api (max queue length: 6): x4 stateless"],
+    ["orders x4 service", "orders-service", "instances", 6, "orders x6 service"],
+    ["redis 92,5% hit rate warm", "redis", "hitRatio", 0.8, "redis 80% hit rate warm"],
+  ])("patches %j if %s gets %s %s", (text, id, key, value, expected) => {
+    expect(textAfter(`${text} -> s3`, setSetting, { id, key, value, kinds })).toBe(`${expected} -> s3`);
+  });
+
+  test.each(["users 5k/s bursty", "users 5k/s read only", "5k/s users", "users: 5k/s sustained"])(
+    "patches the rate in %j",
+    (text) => {
+      const edited = textAfter(`${text} -> api`, setRate, { source: "users", ratePerSecond: 7000 });
+      expect(edited).toBe(`${text.replace("5", "7")} -> api`);
+    },
+  );
+
+  test.each([
+    ["api x4 stateless", "api", "Billing API x4 stateless"],
+    ["orders x4 service", "orders-service", "Billing API x4"],
+  ])("patches the name in %j", (text, id, expected) => {
+    expect(textAfter(`${text} -> s3`, renameNode, { id, name: "Billing API" })).toBe(`${expected} -> s3`);
+  });
+});
