@@ -3,6 +3,7 @@ import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
 import { containersOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { passThroughPath, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
@@ -110,6 +111,21 @@ function connectionValues({
   return { settings: settings.filter(isShared), fields: flow.fields?.filter(isShared) ?? [] };
 }
 
+/** Returns the count in "x50 in parallel", unless the caller has other calls for "in parallel" to refer to. */
+function parallelCountOf(hop: Hop, hops: readonly Hop[], warn: Warn): number | null {
+  const { source, arrow, flow, at, isExact } = hop;
+  const count = Number(flow.settings["calls"]);
+  if (!flow.inRoute?.isParallel || !(count > 1) || "concurrentCalls" in flow.settings) return null;
+  const own = hops.filter((other) => other.source === source && other.arrow.journey?.index === arrow.journey?.index);
+  if (own.length === 1) return count;
+  if (!isExact && arrow.to?.length === 1) {
+    const setting = `concurrent calls: ${Math.min(Math.ceil(count), maxConcurrentCalls)}`;
+    const text = `Here, “in parallel” refers to the adjacent call. To make these ${count} calls at once, write “${setting}”.`;
+    warn({ at, text, isNote: true });
+  }
+  return null;
+}
+
 /** Adds the connections that the blocks need, and applies the settings that belong to a connection, such as timeouts. */
 export function connectHops(hops: readonly Hop[], draft: Draft, planner: EdgePlanner, warn: Warn): void {
   for (const { source, target, at } of findUnconnected(hops, draft)) {
@@ -120,13 +136,15 @@ export function connectHops(hops: readonly Hop[], draft: Draft, planner: EdgePla
   for (const hop of hops) {
     const { source, target, at, flow } = hop;
     const { settings, fields } = connectionValues(hop);
-    if (settings.length + fields.length === 0) continue;
+    const fanOut = parallelCountOf(hop, hops, warn);
+    if (settings.length + fields.length === 0 && fanOut === null) continue;
     const isDirect = directEdge(draft, hop) !== undefined;
     const isPicked = flow.inRoute?.edgeNumber !== undefined;
     const edges = !isDirect
       ? (passThroughPath(draft.design, source, target) ?? []).filter((edge) => edge.source === source)
       : edgesBetween(draft, source, target).filter((edge) => !isPicked || edge === directEdge(draft, hop));
     for (const edge of edges) {
+      if (fanOut !== null) planner.runInParallel(edge.id, fanOut, at);
       planner.setFlow(edge.id, { settings: {}, fields }, at);
       const name = `The connection from ${nodeName(draft.design, source)} to ${nodeName(draft.design, edge.target)}`;
       for (const [key, value] of settings) {

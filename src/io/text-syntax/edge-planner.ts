@@ -3,8 +3,9 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { configureReplica } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
-import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
+import { edgeSettingsSchema, maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
@@ -43,6 +44,8 @@ export class EdgePlanner {
   readonly #conditions = new Map<string, JsonValue>();
   readonly #fractions = new Map<string, Readonly<{ at: TextRange; fraction: number; calls: number | undefined }>>();
   readonly #dashed = new Set<string>();
+  /** The arrows that say "in parallel", by edge ID. */
+  readonly #parallel = new Map<string, TextRange>();
 
   constructor(draft: Draft, groups: GroupResolver, warn: Warn) {
     this.#draft = draft;
@@ -108,6 +111,7 @@ export class EdgePlanner {
         (this.#role(target) === "replica" || this.#kind(source) === this.#kind(target));
       if (!isReplica && !this.#byEnds.has(`${target} ${source}`)) this.#set(id, { mode: "asynchronous" });
     }
+    this.#finishParallelCalls();
     if (this.#fractions.size === 0) return;
     const weighted = findWeightedEdges(inferTraffic(this.#draft.design));
     this.#reweighSiblings(weighted);
@@ -117,6 +121,30 @@ export class EdgePlanner {
       else if (fraction > 1)
         this.#warn({ at, text: "At more than 100%, some requests make this call again.", isNote: true });
       this.#set(id, weighted.has(id) ? { weight: fraction } : { calls: roundToDigits(fraction * calls, 12) });
+    }
+  }
+
+  /** Lets a request make `count` calls over a connection at once. */
+  runInParallel(id: string, count: number, at: TextRange): void {
+    const concurrentCalls = Math.min(Math.ceil(count), maxConcurrentCalls);
+    if (count > concurrentCalls) {
+      const text = `Plimsoll models at most ${concurrentCalls} parallel calls, so these run ${concurrentCalls} at a time.`;
+      this.#warn({ at, text });
+    }
+    this.#set(id, { concurrentCalls });
+  }
+
+  /** The number of calls can come from another line, or from a label such as "3 queries". */
+  #finishParallelCalls(): void {
+    if (this.#parallel.size === 0) return;
+    const { edges } = inferTraffic(this.#draft.design);
+    for (const [id, at] of this.#parallel) {
+      const calls = edges.get(id)?.settings?.["calls"] ?? 1;
+      const count = Math.max(...(isPlainRecord(calls) ? Object.values(calls) : [calls]).map(Number));
+      const advice =
+        "Add a count, as in “x5 in parallel”. To call several components at once, list them in a journey block.";
+      if (count > 1) this.runInParallel(id, count, at);
+      else this.#warn({ at, text: `“in parallel” has no effect on one call. ${advice}` });
     }
   }
 
@@ -183,9 +211,11 @@ export class EdgePlanner {
 
   #labelOf({ at, label, flow }: PlannedEdge, isDisplayOnly: boolean): string | undefined {
     const { isParallel, path, edgeNumber } = flow?.inRoute ?? {};
+    const hasCount = Number(flow?.settings["calls"]) > 1;
+    const parallelLabel = isParallel && !hasCount ? "in parallel" : undefined;
     // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
-    const text = label ?? (isDisplayOnly && !edgeNumber ? flow?.text : isParallel && "in parallel");
-    if ((isParallel || path) && !isDisplayOnly)
+    const text = label ?? (isDisplayOnly && !edgeNumber ? flow?.text : parallelLabel);
+    if (path && !isDisplayOnly)
       this.#warn({ at, text: `To apply all of “${flow?.text}”, write this call in a journey block.` });
     const name = text?.slice(0, limits.labelLength);
     if (name !== text) this.#warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
@@ -222,6 +252,7 @@ export class EdgePlanner {
     if (existing === undefined) this.#indexEdge(edge);
     if (isDisplayOnly) return [];
     this.setFlow(edge.id, { ...flow, settings }, at);
+    if (flow?.inRoute?.isParallel && !("concurrentCalls" in settings)) this.#parallel.set(edge.id, at);
     if (meaning === "dashed" && isAsyncIfDashed(name)) this.#dashed.add(edge.id);
     const added = existing === undefined ? this.#draft.edges.get(edge.id) : undefined;
     const configured = added === undefined ? null : configureReplica(this.#draft.nodes, added, kindDirectory);

@@ -250,14 +250,18 @@ function callsOfHop(block: Block, hop: Hop): readonly PlacedCall[] {
         : [];
   if (first.length === 0)
     warn({ at, text: "This connection is a fallback or replication, so the route doesn't list it." });
+  const isExternal = roleOf(design.nodes.get(target)?.kind ?? "") === "external";
   return first.map(({ calls: share, ...call }) => {
     const edge = exactCallers.has(source) ? undefined : design.edges.get(call.edge);
     const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
     const cache = of !== undefined && fields.condition === undefined && { of };
     const percentage = edge === undefined ? undefined : (fields.calls ?? carried.calls);
+    const isFetch = isExternal && edge !== undefined && (fields.condition ?? carried.condition) === "miss";
     return {
       ...call,
       at,
+      // A write would make this call after a hit too, which is right only for the data store behind the cache.
+      ...(isFetch && journey.operation === "write" && { operation: "read" }),
       // A percentage is a share of all requests, so it replaces a route's default of reading a store on a miss.
       ...(percentage !== undefined &&
         percentage < 1 &&

@@ -2,9 +2,11 @@ import { catalog } from "#library/catalog.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import {
   guess,
   hasExplicitShare,
+  isCall,
   isService,
   isSync,
   type SketchEdge,
@@ -14,7 +16,7 @@ import {
 import { hasAny } from "../tokens.ts";
 import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
-import { isOverhead, isUndecided, operationsOn, type Visit } from "./node-traffic.ts";
+import { isOverhead, isUndecided, limitToJourneys, operationsOn, type Visit } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
 
 interface CalledNode extends Callee {
@@ -73,6 +75,40 @@ export function guessMisses({ node, flows, calls }: Visit): void {
 
 function isOnMiss({ values }: SketchEdge): boolean {
   return values.get("condition") === "miss";
+}
+
+/** Whether a write over this connection can end in a data store or a broker, and so must not depend on a miss. */
+function storesWrites({ target }: SketchEdge): boolean {
+  const findTargets = ({ outgoing }: SketchNode): readonly SketchNode[] =>
+    outgoing.filter((edge) => isCall(edge) && !isOverhead(edge)).map((edge) => edge.target);
+  return [...reachableFrom([target], findTargets)].some((node) => takesQueries(node) || node.role === "broker");
+}
+
+/**
+ * By default, a write updates a cache and always calls its origin. If an origin that's marked "on miss" stores nothing,
+ * such as a supplier's API, a write looks up its data as a read does.
+ */
+export function guessLookupsOfWrites({ node, calls, flows, hasReads, hasWrites }: Visit): void {
+  if (node.role !== "server" || !hasWrites) return;
+  const caches = calls.filter(({ target }) => target.kind === "cache");
+  const lookups = caches.length === 1 ? caches : caches.filter((edge) => !holdsSeparateData(edge, true));
+  if (lookups.length === 0) return;
+  const behindCaches = lookups.flatMap(({ target }) => target.outgoing.filter(isCall));
+  const origins = [...calls, ...behindCaches].filter((edge) => isOnMiss(edge) && !lookups.includes(edge));
+  const fetches = origins.filter((edge) => !storesWrites(edge));
+  if (fetches.length === 0) return;
+  const isUpdated = fetches.length < origins.length || behindCaches.some(storesWrites);
+  const canRead = (edge: SketchEdge): boolean =>
+    (isUndecided(edge) || isOnMiss(edge)) && (edge.values.get("operation") ?? labeledOperation(edge)) !== "write";
+  if (!isUpdated && lookups.every(canRead)) {
+    for (const edge of lookups) guess(edge, "operation", "read", "lookup");
+    for (const edge of fetches.filter(canRead)) guess(edge, "operation", "read", "lookup");
+  } else if (hasReads) {
+    // A write that doesn't read the cache can't miss.
+    const reads = flows.filter(({ operation }) => operation === "read");
+    const isReadByWrites = lookups.some(({ values }) => values.get("operation") === "read");
+    for (const edge of fetches) if (edge.source === node && !isReadByWrites) limitToJourneys(edge, reads, "lookup");
+  }
 }
 
 const sinkKinds: ReadonlySet<string> = new Set(["search-index", "data-warehouse", "time-series-database"]);

@@ -18,7 +18,7 @@ import {
   type SketchNode,
 } from "../sketch.ts";
 import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
-import { guessLookup } from "./cache-calls.ts";
+import { guessLookup, guessLookupsOfWrites } from "./cache-calls.ts";
 import { hasUserHitRate } from "./cache-contents.ts";
 import { isFanOut } from "./guess-from-labels.ts";
 import { isFacadeCall, isPossibleCall, isRequestType } from "./imported-calls.ts";
@@ -41,6 +41,7 @@ export function guessRouting(visit: Visit, hasKeywords: boolean): void {
     guessPrimaries(visit);
   }
   for (const edge of replicaReadsOfWriter(visit.node, visit.flows)) guess(edge, "operation", "read", "replica");
+  guessLookupsOfWrites(visit);
   guessLookup(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
   if (hasKeywords || services.length < 2 || services.some(hasUserShare)) return;
