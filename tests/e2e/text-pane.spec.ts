@@ -53,6 +53,12 @@ async function openShop(page: Page): Promise<void> {
   await expect(cards(page)).toHaveCount(4);
 }
 
+async function paste(page: Page, text: string): Promise<void> {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.keyboard.press("Control+v");
+}
+
 async function renameOnCanvas(page: Page, name: string, newName: string): Promise<void> {
   await componentNode(page, name).click();
   await page.keyboard.press("F2");
@@ -122,6 +128,20 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(cards(page)).toHaveCount(4);
   await expectText(page, shop);
 
+  await press("Control+a");
+  await paste(page, "flowchart LR\nA[Browser] --> B[API]");
+  await expectText(page, "Browser -> API");
+  await expect(cards(page)).toHaveCount(2);
+  await press("Control+z");
+  await expectText(page, shop);
+  await paste(page, "a -> b\n".repeat(60_000));
+  await expect(page.getByText("Can't paste: The text is too long.").first()).toBeVisible();
+  await paste(page, "services:\n  web:\n    image: nginx\n");
+  await expect(page.getByRole("dialog")).toContainText("Compose");
+  await press("Escape");
+  await expect(editor(page)).toBeFocused();
+  await expectText(page, shop);
+
   await press("Control+Home", "Control+.", "Enter");
   await expect.poll(() => editor(page).evaluate(readText)).toContain("100% reads -> shop");
   await press("Control+End");
@@ -135,9 +155,13 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(editor(page)).toBeFocused();
   await press("Control+End");
   await page.keyboard.type(", mailer");
-  await press("Control+e");
+  await page.keyboard.type(" // todo\nA[Web]");
+  await expect(page.getByText(/^Line 4: This looks like Mermaid/)).toBeVisible();
+  await press("Control+z", "Control+e");
   await expect(page.getByRole("complementary", { name: "Component palette" })).toBeVisible();
   await expect(componentNode(page, "Mailer")).toBeInViewport();
+  await renameOnCanvas(page, "PostgreSQL", "Aurora");
+  await expect(componentNode(page, "Aurora")).toBeVisible();
 });
 
 test("a changed name renames every line, or adds a component on request", { tag: "@prove" }, async ({ page }) => {

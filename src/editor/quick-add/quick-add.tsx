@@ -32,6 +32,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { consumeEvent, hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
 import { endsInJourneyBlock } from "#src/io/text-syntax/parse-journey-header.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
@@ -153,9 +154,16 @@ function QuickAddInput() {
   }
 
   function onPaste(event: ClipboardEvent): void {
+    const pasted = event.clipboardData.getData("text/plain");
+    const tooLarge = checkTextSize(pasted);
+    if (tooLarge !== null) {
+      event.preventDefault();
+      session.notify("problem", `Can't paste: ${formatTextError(tooLarge)}`);
+      return;
+    }
     // Lines that are pasted into a draft continue it.
     if (text !== "" || !hasTextPane) return;
-    if (pasteIntoPane(session, event.clipboardData.getData("text/plain"), area)) event.preventDefault();
+    if (pasteIntoPane(session, pasted, area)) event.preventDefault();
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {

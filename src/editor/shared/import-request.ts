@@ -4,6 +4,16 @@ import { defineNullableSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 export const mainImportFormats = "Docker Compose, Kubernetes, Terraform, traces, draw.io, Mermaid";
 
+/** Returns true if the text mentions the design format or a `nodes` field, even if it isn't valid JSON. */
+export function looksLikeDesign(text: string): boolean {
+  return text.includes("{") && /["'“”](?:nodes|plimsoll|plimsoll-fragment)["'“”]|\bnodes\s*:\s*[[{]/.test(text);
+}
+
+/** Rules out copied components and short text, which then paste without waiting for the format detectors to load. */
+export function couldBeFile(text: string): boolean {
+  return !/"format"\s*:\s*"plimsoll/.test(text.slice(0, 200)) && /^\s*[{[<]|\n.*\n/.test(text);
+}
+
 /** The `window` event that asks the application to import the text in its `detail`. */
 export const importTextEvent = "plimsoll:import-text";
 

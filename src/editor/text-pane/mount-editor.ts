@@ -23,6 +23,7 @@ import css from "./editor.css?inline";
 import { highlighting } from "./highlighting.ts";
 import { acceptHint, hintAtCursor, hints, isInCursorLine } from "./hints.ts";
 import { linkedSelection } from "./linked-selection.ts";
+import { pasteConversion } from "./paste-conversion.ts";
 import { applyQuickFix, currentProblem, problemMarks } from "./problems.ts";
 import { createTextSync, type TextSync } from "./text-sync.ts";
 import { textViewField } from "./text-view-field.ts";
@@ -66,6 +67,7 @@ export function mountEditor(host: HTMLElement, session: Session, engine: TextEng
       basics,
       extension,
       linkedSelection(session),
+      pasteConversion(session, engine),
       hoverTooltip(({ state }, offset) => tooltipAt(offset, describeOffset(getState(), state, offset)), {
         hideOnChange: true,
       }),

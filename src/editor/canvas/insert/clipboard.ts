@@ -5,7 +5,7 @@ import { canvasItemCount, needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
+import { couldBeFile, isImageFile, looksLikeDesign, previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
@@ -21,7 +21,7 @@ import { dropLocationAt, findSpaceForText, moveBelowText } from "../placement/dr
 import { addTextAnnotation } from "../placement/place-node.ts";
 import { getPlacementArea } from "../placement/placement-area.ts";
 import { fitToItems, revealItems } from "../reveal-items.ts";
-import { annotationFromText, couldBeFile, looksLikeDesign } from "./pasted-text.ts";
+import { annotationFromText } from "./pasted-text.ts";
 
 const clipboardBlockedMessage = "The browser blocked clipboard access. Use Ctrl+C, Ctrl+X, and Ctrl+V instead.";
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { annotationFromText, looksLikeDesign } from "./pasted-text.ts";
+import { looksLikeDesign } from "#src/editor/shared/import-request.ts";
+import { annotationFromText } from "./pasted-text.ts";
 
 test("annotationFromText trims whitespace and creates text for one line, or a note for several", () => {
   expect(annotationFromText("  No seat is sold twice\n")).toMatchObject({

@@ -2,16 +2,6 @@ import type { Annotation } from "#src/core/design/document.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
-/** Returns true if the text mentions the design format or a `nodes` field, even if it isn't valid JSON. */
-export function looksLikeDesign(text: string): boolean {
-  return text.includes("{") && /["'“”](?:nodes|plimsoll|plimsoll-fragment)["'“”]|\bnodes\s*:\s*[[{]/.test(text);
-}
-
-/** Rules out copied components and short text, which then paste without waiting for the format detectors to load. */
-export function couldBeFile(text: string): boolean {
-  return !/"format"\s*:\s*"plimsoll/.test(text.slice(0, 200)) && /^\s*[{[<]|\n.*\n/.test(text);
-}
-
 /** Font size of notes and text on the canvas, in canvas units. */
 const fontSize = 12;
 const lineHeight = 17;

@@ -1,0 +1,16 @@
+import { couldBeFile, looksLikeDesign } from "#src/editor/shared/import-request.ts";
+import { detectFormat, needsConversion } from "#src/io/files/identify-file.ts";
+import { isLoadTest } from "#src/io/load-tests/detect-load-test.ts";
+import { hasRate, isSketch } from "#src/io/text-syntax/detect-sketch.ts";
+
+/** Returns what pasted text is. A "file" is in a format that the import dialog reads or explains. */
+export function classifyPaste(text: string): "text" | "mermaid" | "design" | "file" {
+  // A single word, such as "gantt", is a name.
+  if (/^\s*\w*\s*$/.test(text.slice(0, 200))) return "text";
+  const folder = detectFormat(text)?.folder;
+  if (folder === "mermaid") return "mermaid";
+  // Labels can make the text syntax look like D2.
+  if (isSketch(text) && (folder === undefined || (folder === "d2" && hasRate(text)))) return "text";
+  if (couldBeFile(text) && (folder !== undefined || needsConversion(text) || isLoadTest(text))) return "file";
+  return /^\s*[{`]/.test(text) && looksLikeDesign(text) ? "design" : "text";
+}
