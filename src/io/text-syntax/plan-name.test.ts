@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import { inferKindFromName, planName } from "./plan-name.ts";
 import { planText } from "./plan-text.ts";
@@ -42,4 +43,22 @@ test("inferKindFromName infers a type only from a recognized name", () => {
   expect(inferKindFromName(designFrom('"seat cache"'), "seat-cache")).toEqual({ kind: "cache", name: "Seat cache" });
   expect(inferKindFromName(designFrom("api"), "api")).toBeNull();
   expect(inferKindFromName(designFrom("checkout"), "checkout")).toBeNull();
+});
+
+test.each([
+  ["public subnet { api -> postgres }", "access", "public"],
+  ["subnet-public-1a { api }", "access", "public"],
+  ["subnet (public) { api }", "access", "public"],
+  ["dmz { api }", "access", "public"],
+  ["private subnet for public API { api }", "access", "private"],
+  ["public subnet (access: private) { api }", "access", "private"],
+  ["non-public subnet { api }", "access", undefined],
+  ["public cloud VPC { api }", "access", undefined],
+  ["push cdn", "filling", "push"],
+  ["leaky bucket", "limiterPolicy", "leaky-bucket"],
+  ["nat instance", "concurrency", 2],
+  ["vpn gateway", "concurrency", 8],
+])("the name in %s sets %s to %s", (text, key, value) => {
+  const [node] = inferTraffic(designFrom(text)).nodes.values();
+  expect(node?.settings?.[key]).toBe(value);
 });

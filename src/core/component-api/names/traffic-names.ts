@@ -36,6 +36,7 @@ export const trafficNames: NameRows = {
   ],
   cdn: [
     nouns("CDN, content delivery network, edge cache, edge network, edge location, edge PoP, !PoP"),
+    nouns("push CDN", "Push CDN: content is preloaded"),
     units("edge"),
     products("CloudFront", "CloudFront, static files"),
     products("Cloudflare", "Cloudflare, whole site"),
@@ -79,7 +80,8 @@ export const trafficNames: NameRows = {
     managed("Zscaler, Netskope", "Zscaler"),
   ],
   "internet-gateway": [
-    nouns("internet gateway|igw, internet, VPN gateway, VPN, transit gateway, border router"),
+    nouns("internet gateway|igw, internet, VPN, transit gateway, border router"),
+    nouns("VPN gateway", "VPN gateway"),
     managed("Direct Connect, ExpressRoute, Cloud Interconnect, PrivateLink, VPC endpoint", "AWS Transit Gateway"),
   ],
   "load-balancer": [
@@ -101,9 +103,14 @@ export const trafficNames: NameRows = {
       "Managed load balancer",
     ),
   ],
-  "nat-gateway": [nouns("NAT gateway, NAT"), managed("Cloud NAT", "Google Cloud NAT")],
+  "nat-gateway": [
+    nouns("NAT gateway, NAT"),
+    nouns("NAT instance", "NAT instance, 2 cores"),
+    managed("Cloud NAT", "Google Cloud NAT"),
+  ],
   "rate-limiter": [
-    nouns("rate limiter, limiter, rate limit, throttle, throttler, token bucket, leaky bucket"),
+    nouns("rate limiter, limiter, rate limit, throttle, throttler, token bucket"),
+    nouns("leaky bucket", "Leaky bucket, bursts are delayed"),
     products("Bucket4j"),
     products("~NGINX, =limit_req", "nginx limit_req"),
   ],

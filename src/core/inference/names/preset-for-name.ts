@@ -51,6 +51,7 @@ export function dedicatedTier(kindId: string, machineId: string, named: Settings
 
 function settingsForName(name: string, kind: ComponentKind): Settings | null {
   const words = splitWords(name);
+  if (kind.id === "network") return accessForName(words);
   const isHosted = kind.form.some((field) => field.name === "hosting");
   const hosting = isHosted ? hostingForName(words, kind.id) : undefined;
   const settings = chooseSettings(parseName(name), kind, hosting);
@@ -69,6 +70,15 @@ function settingsForName(name: string, kind: ComponentKind): Settings | null {
   const entries = Object.entries(own).filter(([key]) => !omitted.includes(key));
   // The cast is safe because the conformance tests check that presets are valid JSON.
   return entries.length === 0 ? null : (Object.fromEntries(entries) as Settings);
+}
+
+/** A "public cloud" or a "virtual private cloud" says nothing about access. */
+const accessWord = /(?<!\bno[nt]? )\b(?:public|dmz|private)(?=\d*\b)(?! cloud)/;
+
+/** The word can be anywhere in a network's name, as in "subnet-public-1a". The first one decides. */
+function accessForName(words: readonly string[]): Settings | null {
+  const word = accessWord.exec(words.join(" "))?.[0];
+  return word === undefined ? null : { access: word === "private" ? "private" : "public" };
 }
 
 /** Only a name that asks for redundancy gets a preset's standbys. */

@@ -1,17 +1,15 @@
 import { useEffect, useRef, useState } from "react";
-import { kindDirectory } from "#library/catalog.ts";
-import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { defaultNodeName, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
+import { hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { planName } from "#src/io/text-syntax/plan-name.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { directionOf } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
 import { useSelectedField } from "../use-selected-field.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
+import { applyTypedValues, readTypedName } from "./typed-name.ts";
 
 interface NameEditorProps {
   readonly id: string;
@@ -35,19 +33,13 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
     commit: (text) => session.run(label, renameKeepingProduct, { id, name: text, oldName: initialName }),
     normalize(text) {
       typedText.current = text;
-      const design = session.getDiagram();
-      if (text.trim() === "") return defaultNodeName(design, id);
-      return planName(design, id, text).name || initialName;
+      return readTypedName(session.getDiagram(), id, text, initialName);
     },
     onLeave() {
       canvas.setState({ renaming: null });
       if (typedText.current === "") return;
-      const { drawn, warnings } = planName(session.getDiagram(), id, typedText.current);
-      const hasChanges = drawn.nodes.length + drawn.edges.length + drawn.journeys.length > 0;
       // The name field is still active, so these changes join the rename's undo step.
-      if (hasChanges) session.run(label, upsertRecords, { records: drawn, kinds: kindDirectory });
-      const [warning] = warnings;
-      if (warning !== undefined) session.notify("info", warning.text);
+      applyTypedValues(session, id, typedText.current, label);
       // Change the kind in a separate undo step, so that undoing it keeps the name.
       queueMicrotask(() => applyKindFromName(session, id, !wasNamed));
     },
