@@ -11,6 +11,7 @@ const localWriters = [
   "src/features/collaboration/state/merge-change.ts",
   "src/features/interview/model/recording/recording.ts",
   "src/io/files/read-files.ts",
+  "src/io/live-text/restore-items.ts",
 ];
 
 test("a design is serialized for others only through outgoingDesign, so deleted text can't leave", () => {
