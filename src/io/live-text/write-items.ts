@@ -3,38 +3,12 @@ import { mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type Facts, writeFact, writeJson, writeValue } from "../text-syntax/declarations/record-facts.ts";
 import type { PairField } from "../text-syntax/facts/setting-pairs.ts";
+import { callPhrases } from "../text-syntax/phrases/call-phrases.ts";
+import { writePhrase } from "../text-syntax/phrases/text-phrase.ts";
+import { componentPhrases } from "../text-syntax/read-amounts.ts";
+import type { PhraseWording } from "../text-syntax/read-suffixes.ts";
 
-/** The phrases that read better than the export's, by key, or by key and value. "#" stands for the value. */
-const phrases: Readonly<Record<string, string>> = {
-  machine: "#",
-  hosting: "on #",
-  zones: "# zones",
-  shards: "# shards",
-  partitions: "# partitions",
-  standbys: "# standbys",
-  storedBytes: "# of data",
-  diskBytes: "# disk",
-  capacityPerSecond: "# each",
-  latencyMs: "# latency",
-  ttlMs: "TTL #",
-  promisedAvailability: "# SLA",
-  discount: "# discount",
-  retries: "# retries",
-  requestBytes: "# requests",
-  responseBytes: "# responses",
-  payloadBytes: "# payloads",
-  "hosting self-hosted": "#",
-  "retries 1": "1 retry",
-  "mode asynchronous": "async",
-  "mode synchronous": "#",
-  "mode replication": "as #",
-  "condition always": "#",
-  "condition fallback": "as #",
-  "transaction true": "in a transaction",
-  "idempotent true": "idempotent",
-  "optional true": "optional",
-  "endsLoop true": "ends loop",
-};
+const phrases: readonly PhraseWording[] = [...componentPhrases, ...callPhrases];
 
 /** Escapes the characters that would end a list of values, if they're in a JSON string. */
 export function escapeStrings(item: string): string {
@@ -47,10 +21,10 @@ export function escapeStrings(item: string): string {
 function spellingsOf(path: string, value: JsonValue, fields: readonly PairField[]): string[] {
   const key = path.replace(/^(?:settings|requirements|prices)\./, "");
   const [text = ""] = writeValue(value, fields.find(({ name }) => name === path)?.unit ?? "");
-  const phrase = typeof value === "object" ? undefined : (phrases[`${key} ${value}`] ?? phrases[key]);
+  const phrase = typeof value === "object" ? undefined : writePhrase(phrases, key, value, text);
   const titled = writeFact(path, value, fields);
   return [
-    phrase?.replace("#", () => text).replace(/^(1 \w+)s$/, "$1") ?? titled.replace(/(: \d+)000000$/, "$1M"),
+    phrase?.replace(/^on (?=self-hosted$)/, "") ?? titled.replace(/(: \d+)000000$/, "$1M"),
     titled,
     value === true ? `${titled}: true` : titled.replace(": ", "="),
     `${key}: ${text}`,

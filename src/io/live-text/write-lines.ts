@@ -25,6 +25,9 @@ import { planDesignFacts } from "../text-syntax/facts/design-facts.ts";
 import { baseNameOf, nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
 import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
+import { callPhrases } from "../text-syntax/phrases/call-phrases.ts";
+import { journeyPhrases } from "../text-syntax/phrases/journey-phrases.ts";
+import { writePhrase } from "../text-syntax/phrases/text-phrase.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
 import { encodeLineBreaks, quoteText } from "../text-syntax/quoted-text.ts";
 import { commentMark } from "../text-syntax/tokens.ts";
@@ -186,13 +189,16 @@ export function writeCall(design: Design, id: string, paths?: readonly string[])
   const settings = new Map([...facts].filter(([path]) => path.includes(".")));
   const options = [
     ...writeOptions(design, settings, roleAt(design, edge.source) === "server"),
-    facts.get("drawnOnly") === false && "not a reply",
+    facts.get("drawnOnly") === false && writePhrase(callPhrases, "isNoReply", true),
   ];
   if (paths) return { arrow, label: joinNonEmpty(options, ", ") };
   const name = String(explicit.get("name") ?? "");
   const twins = twinsOf(design, edge);
   const labels = unique(twins.flatMap((twin) => edges.get(twin.id)?.get("name") ?? []));
-  const number = labels.length < twins.length && twins[0] !== edge && `via connection ${twins.indexOf(edge) + 1}`;
+  const number =
+    labels.length < twins.length &&
+    twins[0] !== edge &&
+    writePhrase(callPhrases, "edgeNumber", twins.indexOf(edge) + 1);
   const label = explicit.has("literalName") ? quoteText(name) : escapeLabel(name);
   return { arrow, label: joinNonEmpty([label, ...options, number], ", ") };
 }
@@ -205,9 +211,11 @@ export function writeJourney(design: Design, id: string, nameOf: (nodeId: string
   const fields = fieldsOf("journeys");
   const items = [...facts]
     .filter(([path]) => fields.some((field) => field.name === path))
-    .map(([path, value]) =>
-      path === "ratePerSecond" ? writeRate(design, Number(value), 17) : escapeStrings(writeFact(path, value, fields)),
-    )
+    .map(([path, value]) => {
+      if (path === "ratePerSecond") return writeRate(design, Number(value), 17);
+      const phrase = typeof value === "string" ? writePhrase(journeyPhrases, path, value) : undefined;
+      return phrase ?? escapeStrings(writeFact(path, value, fields));
+    })
     .sort(ascending((item) => Number(/: | trait/.test(item))));
   const header = `journey ${writeJourneyName(name)}: from ${nameOf(source)}, ${items.join(", ")}`;
   const targetsOf = (caller: string) =>
@@ -234,9 +242,10 @@ function writeRouteCall(
   const items = [
     isPlainLabel(label) ? label : quoteText(label),
     ...writeOptions(design, toFacts({ settings }), true),
-    parallel !== undefined && (hasGroups ? `parallel group: ${parallel}` : "in parallel"),
-    path !== undefined && `via path ${path}`,
-    twins.length > 1 && `via connection ${twins.indexOf(edge) + 1}`,
+    parallel !== undefined &&
+      (hasGroups ? `parallel group: ${parallel}` : writePhrase(callPhrases, "isParallel", true)),
+    path !== undefined && writePhrase(callPhrases, "path", path),
+    twins.length > 1 && writePhrase(callPhrases, "edgeNumber", twins.indexOf(edge) + 1),
   ];
   return joinNonEmpty([nameOf(edge.target), joinNonEmpty(items, ", ")], ": ");
 }

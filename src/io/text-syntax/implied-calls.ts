@@ -15,7 +15,7 @@ import { decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-
 import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { otherMeasure } from "./read-label.ts";
+import { otherMeasure } from "./phrases/call-options.ts";
 
 export type CallFields = Omit<RouteCall, "edge">;
 

@@ -7,7 +7,7 @@ import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
 import { readColonAmounts } from "./facts/colon-amounts.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
-import { takeExactHeader, takeJourneyHeader } from "./parse-journey-header.ts";
+import { takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
 import { takeView } from "./parse-view.ts";
 import type {
@@ -305,9 +305,7 @@ class TextSyntaxParser {
 
   #openJourney(): boolean {
     if (!this.#scope.chain.isEmpty) return false;
-    const journey =
-      takeExactHeader(this.#cursor, this.#warnings, this.#nodes) ??
-      takeJourneyHeader(this.#cursor, this.#warnings, this.#design);
+    const journey = takeJourneyHeader(this.#cursor, this.#warnings, this.#nodes, this.#design);
     if (journey === null) return false;
     if (this.#journey !== null) this.#warnings.push({ at: this.#journey.at, text: missingBrace });
     while (this.#journey !== null) {
@@ -373,12 +371,7 @@ class TextSyntaxParser {
       this.#addAmounts(own.amounts, at);
       return;
     }
-    if (amounts?.rates !== undefined) {
-      this.#warnings.push({ at, text: `“${text}” is only a label. To set a rate, write it after the client's name.` });
-    } else if (isOnConnection && label.unapplied !== undefined) {
-      const advice = "To keep it without this warning, put the label in quotes.";
-      this.#warnings.push({ at, text: `“${label.unapplied}” is only a label, and sets nothing. ${advice}` });
-    }
+    if (isOnConnection || amounts?.rates) this.#warnings.push(...chain.warningsOf(label));
     this.#update(this.#adjacentNode, { labelAt: { from: colon, to: at.to } });
     if (!chain.label(label, Math.max(1, this.#closedListSize))) this.#addNote(at, text, this.#lastNodeInLine);
   }

@@ -91,7 +91,7 @@ export interface CallOptions {
   readonly fraction?: number;
   readonly isNoReply?: true;
   readonly fields?: readonly ExactFact[];
-  /** The options that exist only in a journey block. */
+  /** The options that aren't settings of the connection. */
   readonly inRoute?: {
     readonly isParallel?: true;
     /** The name of the cache that a hit or miss refers to. */
@@ -186,8 +186,10 @@ export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecon
   /** The offset after the closing brace. */
   readonly end?: number;
   readonly slos: Amounts;
-  /** The header's other values. Set only if it has "from", which makes the route exactly the listed calls. */
-  readonly exactFacts?: readonly ExactFact[];
+  /** The header's other values, such as its consistency. */
+  readonly facts: readonly ExactFact[];
+  /** Set if the header has "from", which makes the route exactly the listed calls. */
+  readonly isExact?: true;
   readonly isMean?: true;
   /** The index in `nodes` of the block's first component. Absent if the block is empty. */
   readonly sourceIndex?: number;

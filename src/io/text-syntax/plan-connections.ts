@@ -91,7 +91,7 @@ export function planConnections(
       const shared = listOptions(planned);
       const settings = { ...shared?.settings, ...own?.settings, ...planned.flow?.settings };
       const flow = { text: "", ...shared, ...own, ...planned.flow, settings };
-      const isExact = journeys?.[planned.arrow.journey.index]?.exactFacts !== undefined;
+      const isExact = journeys?.[planned.arrow.journey.index]?.isExact === true;
       const added = toHops({ ...planned, flow, isExact }, draft, groups);
       hops.push(...added);
       if (added.length > 0) {

@@ -36,7 +36,15 @@ export class JourneyPlanner {
     this.#ids = ids;
     this.#draft = draft;
     this.#warn = warn;
-    for (const block of parsed.journeys ?? []) if (!block.exactFacts) this.#add(block);
+    for (const block of parsed.journeys ?? []) if (!this.#isAddedLast(block)) this.#add(block);
+  }
+
+  /**
+   * The rates and SLOs after a component's name don't apply to a block with "from", and a new journey without a rate
+   * takes over one of those rates.
+   */
+  #isAddedLast({ isExact, name, ratePerSecond, users }: ParsedJourney): boolean {
+    return isExact ?? ((ratePerSecond ?? users) === undefined && journeysNamed(this.#draft.before, name).length === 0);
   }
 
   get journeys(): readonly Journey[] {
@@ -54,11 +62,12 @@ export class JourneyPlanner {
       const text = `“${name}” is a new journey. To change “${similar}”, use that name.`;
       this.#warn({ at, text, isNote: source !== undefined });
     }
+    const hasLoad = (ratePerSecond ?? users) !== undefined;
     if (source === undefined || kindDirectory.isContainer(source.kind)) {
-      this.#warn({ at, text: `${name} has no source, so it's ignored. Start its block with a component.` });
+      const text = `${name} has no source, so it's ignored. Start its block with a component.`;
+      this.#warn({ at, text, ...(hasLoad && { losesRate: true }) });
       return;
     }
-    const hasLoad = (ratePerSecond ?? users) !== undefined;
     // Without a rate, a block routes the reads or the writes of its source's total.
     const isShare = (each: Journey): boolean =>
       !each.route && (each.operation ?? "read") === block.operation && !this.#blocks.has(each.id);
@@ -94,37 +103,38 @@ export class JourneyPlanner {
     return hops.filter(({ arrow }) => this.#parsed.journeys?.[arrow.journey?.index ?? -1] === block);
   }
 
-  /** Blocks with "from" come last, so that the rates and SLOs after a component's name don't apply to them. */
-  #addExactBlocks(hops: readonly Hop[]): void {
+  #addLastBlocks(hops: readonly Hop[]): void {
     const [draft, warn] = [this.#draft, this.#warn];
-    const exact = this.#parsed.journeys?.filter(({ exactFacts }) => exactFacts) ?? [];
-    if (exact.length === 0) return;
+    const last = this.#parsed.journeys?.filter((block) => this.#isAddedLast(block)) ?? [];
+    if (last.length === 0) return;
     // Inference doesn't split a total into reads and writes once its client has other journeys.
-    const sources = exact.map(({ sourceIndex = -1 }) => this.#ids[sourceIndex]);
+    const sources = last.map(({ sourceIndex = -1 }) => this.#ids[sourceIndex]);
     const totals = findSingleRates(draft.design).rates.filter(
       ({ journey }) => sources.includes(journey.source) && !draft.before.journeys.has(journey.id),
     );
     for (const entry of withMixes(new Map(), new Map(totals.map((rate) => [rate, "both"]))))
       draft.journeys.set(...entry);
-    for (const block of exact) this.#add(block);
+    for (const block of last) this.#add(block);
     for (const [id, block] of this.#blocks) {
-      const { at, slos, exactFacts, exactCallers } = block;
+      const { at, slos, isExact, exactCallers } = block;
       const journey = draft.journeys.get(id);
-      if (!exactFacts || !journey) continue;
+      if (!isExact || !journey) continue;
       draft.journeys.set(id, withSlos(journey, slos, at, warn));
       const byCaller = groupBy(this.#hopsOf(block, hops), ({ source }) => source);
       for (const index of exactCallers) getOrCreate(byCaller, this.#ids[index] ?? "", () => []);
       const route = [...byCaller].map(([caller, own]) => ({ caller, calls: listExactCalls(draft, own, warn) }));
-      const facts = route.length > 0 ? [...exactFacts, ["route", route] as const] : exactFacts;
-      setFacts(draft, { table: "journeys", id, at, facts }, warn);
+      if (route.length > 0) setFacts(draft, { table: "journeys", id, at, facts: [["route", route]] }, warn);
     }
   }
 
   /** Sets the SLOs and routes, once all connections exist. Returns the first error, or null. */
   finish(hops: readonly Hop[]): TextError | null {
-    const blocks = [...this.#blocks];
     guessMixesBeside(this.journeys, this.#draft);
-    this.#addExactBlocks(hops);
+    this.#addLastBlocks(hops);
+    // Each fact is set by itself, so that an invalid one doesn't discard the others.
+    for (const [id, { at, facts }] of this.#blocks)
+      for (const fact of facts) setFacts(this.#draft, { table: "journeys", id, at, facts: [fact] }, this.#warn);
+    const blocks = [...this.#blocks].filter(([, { isExact }]) => !isExact);
     if (blocks.length === 0) return null;
     const [draft, warn] = [this.#draft, this.#warn];
     const design = inferTraffic(draft.design);
@@ -157,7 +167,10 @@ export class JourneyPlanner {
       const message = `${recordName(journey)} never reaches ${name}.`;
       return { code: "not-allowed", at: (mention ?? block).at, message, expected: `a call to ${name} in this block` };
     }
-    for (const { problem, journey, entry, call } of routeProblems(inferred, this.journeys)) {
+    for (const { problem, journey, entry, call } of routeProblems(inferred, [
+      ...planned.map((each) => each.journey),
+      ...this.journeys,
+    ])) {
       const at = [...(planned[journey]?.lists.values() ?? [])][entry]?.[call]?.at;
       const { code, message, expected } = problem;
       if (at !== undefined) return { at, code, message, expected: code === "unbounded-call-loop" ? loopFix : expected };

@@ -1,5 +1,6 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { factSuffixes, operationSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";
 import {
   count,
@@ -13,12 +14,13 @@ import {
   toCount,
   toMs,
 } from "./facts/value-patterns.ts";
-import type { Amounts, Fact, ParsedJourney } from "./parsed-text.ts";
-import { maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
+import type { Amounts, Fact } from "./parsed-text.ts";
+import { worded } from "./phrases/text-phrase.ts";
+import { maxPhraseLength, type PhraseWording, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 
 /** Matches "timeout 2s", "timeout=2s", and "2s timeout". The capture groups of `value` keep their order. */
-function labeledSuffixes<Value = Amounts>(
+export function labeledSuffixes<Value = Amounts>(
   label: string,
   value: string,
   read: Suffix<Value>["read"],
@@ -29,12 +31,12 @@ function labeledSuffixes<Value = Amounts>(
   ];
 }
 
-/** Trailing phrases that configure a call, such as "timeout 2s". They're also valid on a connection. */
-export const callSuffixes: readonly Suffix<Amounts>[] = [
-  ...labeledSuffixes("time-?out", duration, ([digits, unit]) => {
-    const timeoutMs = toMs(digits, unit);
-    return timeoutMs === null ? null : { timeoutMs };
-  }),
+export const timeoutSuffixes: readonly Suffix<Amounts>[] = labeledSuffixes("time-?out", duration, ([digits, unit]) => {
+  const timeoutMs = toMs(digits, unit);
+  return timeoutMs === null ? null : { timeoutMs };
+});
+
+export const retrySuffixes: readonly Suffix<Amounts>[] = [
   ...labeledSuffixes("retries", count, ([number]) => ({ retries: toCount(number) })),
   suffix(String.raw`(1|one)\sretry|retry\s${count}\stimes`, ([one, many]) => ({ retries: toCount(one ?? many) })),
 ];
@@ -54,7 +56,7 @@ const otherMeasure =
   /(?:(?:^|\s)(?:ttl|expiry|expires|retention|after|per|lag|every|delay|window|interval|backoff|timeout|capacity|limit|quota|max|handles|under|up to|p\d+)|[<>=≤≥])$/i;
 
 /** Matches numbers such as "10 000", "10,000", and "1.5k". */
-const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:[.,]\d+)?|${digits})\s?([kKmMbB]|bn|million|billion)?`;
+export const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:[.,]\d+)?|${digits})\s?([kKmMbB]|bn|million|billion)?`;
 const requests =
   "requests?|reqs?|queries|calls?|ops|txn?s?|transactions?|views?|clicks?|hits?|searches|invocations?|pageviews?|downloads?|logins?";
 /** A rate of these is a rate of writes. */
@@ -90,9 +92,13 @@ function complementOf(percentage: string | undefined): number {
   return Number((1 - toRatio(percentage)).toFixed(14));
 }
 
-/** The first matching pattern wins, so patterns for labeled numbers come before those for bare numbers. */
-const suffixes: readonly Suffix<Amounts>[] = [
-  ...callSuffixes,
+/**
+ * The amounts of both components and journey headers.
+ * The first matching pattern wins, so patterns for labeled numbers come before those for bare numbers.
+ */
+export const commonSuffixes: readonly Suffix<Amounts>[] = [
+  ...timeoutSuffixes,
+  ...retrySuffixes,
   suffix(
     String.raw`(?:slo\s)?p(${decimal})(?:\slatency)?(?:\s?(?:[<≤]=?|[=:])\s?|\s(?:under|below|within|of)\s|\s)${duration}`,
     ([number = "", digits, unit]) => {
@@ -104,41 +110,59 @@ const suffixes: readonly Suffix<Amounts>[] = [
         : null;
     },
   ),
-  ...labeledSuffixes(String.raw`(?:cache\s)?hits?(?:[\s-]rat(?:e|io))?`, percent, ([number]) => ({
-    hitRatio: toRatio(number),
-  })),
+  ...worded<Amounts>(
+    { text: "# hit rate", sample: "95%", key: "hitRatio", meaning: "Reads that a cache serves" },
+    ...labeledSuffixes(String.raw`(?:cache\s)?hits?(?:[\s-]rat(?:e|io))?`, percent, ([number]) => ({
+      hitRatio: toRatio(number),
+    })),
+  ),
   ...labeledSuffixes(String.raw`(?:cache\s)?miss(?:es|[\s-]rat(?:e|io))?`, percent, ([number]) => ({
     hitRatio: complementOf(number),
   })),
   ...labeledSuffixes("availability|available|uptime|slo", percent, ([number]) => ({ availability: toRatio(number) })),
-  ...labeledSuffixes("sla", percent, ([number]) => ({ sla: toRatio(number) })),
+  ...worded<Amounts>(
+    { text: "# SLA", sample: "99.9%", key: "promisedAvailability", meaning: "Availability that a vendor guarantees" },
+    ...labeledSuffixes("sla", percent, ([number]) => ({ sla: toRatio(number) })),
+  ),
   suffix(percent, ([number], before) =>
     /(?:^|\s)(?:cpu|load|errors?|rate|ratio|utili[sz]ation|[<>=])$/i.test(before)
       ? null
       : { percentage: toRatio(number) },
   ),
-  countSuffix("shards?", (shards) => ({ shards })),
-  countSuffix("partitions?", (partitions) => ({ partitions })),
+  ...worded<Amounts>(
+    { text: "# shards", sample: "4", key: "shards", meaning: "Shards of a data store" },
+    countSuffix("shards?", (shards) => ({ shards })),
+  ),
+  ...worded<Amounts>(
+    { text: "# partitions", sample: "12", key: "partitions", meaning: "Partitions of a stream" },
+    countSuffix("partitions?", (partitions) => ({ partitions })),
+  ),
   countSuffix(
     String.raw`(?:(read)(?:-only)?[\s-]|(failover)\s)?(?:replicas?|followers?|readers?)`,
     (number, [read, failover]) => ({
       replicas: { count: number, purpose: read !== undefined ? "read" : failover !== undefined ? "failover" : null },
     }),
   ),
-  countSuffix(String.raw`(?:hot\s)?standbys?`, (standbys) => ({ standbys })),
+  ...worded<Amounts>(
+    { text: "# standbys", sample: "2", key: "standbys", meaning: "Replicas for failover" },
+    countSuffix(String.raw`(?:hot\s)?standbys?`, (standbys) => ({ standbys })),
+  ),
   countSuffix(
     String.raw`(?:instance|(?:data\s)?node|server|pod|machine|host|vm|container|broker|task|dyno)s?`,
     (instances) => ({ instances }),
   ),
   suffix(String.raw`x\s?(${integer})|(${integer})[x×]`, ([after, before]) => ({ instances: toCount(after ?? before) })),
   { pattern: new RegExp(String.raw`[*×]\s?(${integer})$`), read: ([number]) => ({ instances: toCount(number) }) },
-  suffix(
-    String.raw`((?:latency|takes|duration|avg|average)\s)?~?(${digits})\s?(${timeUnit})(\s(?:latency|(?:avg\s|average\s)?duration|avg|average|each|per\s(?:request|call|job|invocation)))?`,
-    ([prefix, digits, unit, label], before) => {
-      const latencyMs = otherMeasure.test(before) ? null : toMs(digits, unit?.toLowerCase());
-      const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
-      return latencyMs === null ? null : { latencyMs, ...(mayBeTtl && { mayBeTtl }) };
-    },
+  ...worded<Amounts>(
+    { text: "# latency", sample: "40ms", key: "latencyMs", meaning: "Time per request" },
+    suffix(
+      String.raw`((?:latency|takes|duration|avg|average)\s)?~?(${digits})\s?(${timeUnit})(\s(?:latency|(?:avg\s|average\s)?duration|avg|average|each|per\s(?:request|call|job|invocation)))?`,
+      ([prefix, digits, unit, label], before) => {
+        const latencyMs = otherMeasure.test(before) ? null : toMs(digits, unit?.toLowerCase());
+        const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
+        return latencyMs === null ? null : { latencyMs, ...(mayBeTtl && { mayBeTtl }) };
+      },
+    ),
   ),
   // After a rate, "peak" can belong to either one, but the higher rate is the peak.
   suffix(String.raw`(?:(peak)|avg|average)(?:\sof)?\s${rate}`, ([peak, ...groups], before) =>
@@ -176,10 +200,14 @@ const nodeSuffixes = [
   scheduleSuffix,
   timeOfDaySuffix,
   ...factSuffixes,
-  ...suffixes,
+  ...commonSuffixes,
   mixSuffix,
   ...unlabeledFactSuffixes,
 ];
+
+/** The phrases of a component that the writer prefers to "key: value". */
+export const componentPhrases: readonly PhraseWording[] = unique(nodeSuffixes.flatMap(({ wording }) => wording ?? []));
+
 const senderSuffixes = [...operationSuffixes, ...nodeSuffixes];
 
 /**
@@ -215,26 +243,6 @@ const anyCount = countSuffix("[a-z]+s", (instances) => ({ instances }));
 /** Matches "30/min each" and "240 x 1/min", which are a server's capacity or a client's traffic. */
 export function isRatePerUnit(fact: Fact | undefined): boolean {
   return fact?.key === "capacityPerSecond" && /each$|\s[x×*]\s/i.test(fact.text);
-}
-
-type JourneyAmounts = Amounts & Pick<ParsedJourney, "users" | "thinkTimeMs">;
-
-const journeySuffixes: readonly Suffix<JourneyAmounts>[] = [
-  ...labeledSuffixes(String.raw`think(?:\stime)?`, duration, ([digits, unit]) => {
-    const thinkTimeMs = toMs(digits, unit);
-    return thinkTimeMs === null ? null : { thinkTimeMs };
-  }),
-  suffix(String.raw`${rateNumber}\s(?:concurrent\s)?users?`, ([digits, multiple = ""]) => {
-    const users = Math.round(amountOf(`${digits}${multiple}/s`, "/s") ?? 0);
-    return users < 1 ? null : { users };
-  }),
-  ...suffixes,
-];
-
-/** Parses the amounts at the end of a journey block's header. */
-export function readJourneyAmounts(text: string): { readonly amounts: JourneyAmounts; readonly rest: number } {
-  const { values, rest } = readSuffixes(text, journeySuffixes);
-  return { amounts: values.reduce(mergeAmounts, {}), rest };
 }
 
 /** More than any type has settings. The bound keeps merging linear. */

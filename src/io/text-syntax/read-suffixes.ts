@@ -1,3 +1,21 @@
+import type { JsonValue } from "#src/core/design/document.ts";
+
+/** The part of a phrase that the writer, completion, and the manual use. */
+export interface PhraseWording {
+  /** The preferred spelling. "#" stands for the value. */
+  readonly text: string;
+  /** The value for "#" in completion and in the manual. */
+  readonly sample?: string;
+  /** The setting or option that the phrase states. */
+  readonly key: string;
+  /** The value that a phrase without "#" states. */
+  readonly value?: JsonValue;
+  /** A few words for completion and the manual. */
+  readonly meaning: string;
+  /** Set if the phrase has no effect on a bare connection. Completion offers it only after a few characters. */
+  readonly needsContext?: true;
+}
+
 /**
  * A pattern for a phrase at the end of a text, such as "timeout 2s". `read` receives the capture groups and the
  * preceding text, and returns null to reject the match.
@@ -6,6 +24,7 @@ export interface Suffix<Value> {
   readonly pattern: RegExp;
   /** A cheap test that the text must pass first. Adjacent suffixes that share one run it once. */
   readonly guard?: RegExp;
+  readonly wording?: PhraseWording | undefined;
   readonly read: (groups: readonly (string | undefined)[], before: string, phrase: Phrase) => Value | null;
 }
 

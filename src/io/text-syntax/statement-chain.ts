@@ -1,4 +1,4 @@
-import type { ParsedArrow, ParsedEndpoint, TextRange } from "./parsed-text.ts";
+import type { ParsedArrow, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
 import type { ParsedLabel } from "./read-label.ts";
 
 export type ArrowToken = Pick<ParsedArrow, "at" | "meaning" | "label"> & {
@@ -47,6 +47,11 @@ export class Chain {
   dropArrow(): readonly number[] {
     if (this.#group.length === 0) this.#arrowToken = null;
     return this.#before?.map(({ nodeIndex }) => nodeIndex) ?? [];
+  }
+
+  /** A display-only connection has no traffic to lose. */
+  warningsOf({ warnings }: ParsedLabel): readonly ParseWarning[] {
+    return this.#arrowToken?.meaning === "shows" ? warnings.filter(({ losesRate }) => !losesRate) : warnings;
   }
 
   get hasArrow(): boolean {

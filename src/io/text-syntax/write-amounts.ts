@@ -1,8 +1,10 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { journeyPhrases } from "./phrases/journey-phrases.ts";
+import { writePhrase } from "./phrases/text-phrase.ts";
 import { quoteText } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
 
@@ -40,11 +42,17 @@ export function formatSize(bytes: number): string {
 
 /** Returns the header of a block that restates a journey. */
 export function writeJourneyHeader(design: Design, journey: Journey): string {
-  const { id, name = id, operation = "read", users, thinkTimeMs } = journey;
-  const thinkTime = thinkTimeMs === undefined ? "" : ` think time ${formatMs(thinkTimeMs)}`;
+  const { id, name = id, operation = "read", users, thinkTimeMs, consistency, priority } = journey;
+  const write = (key: string, value: string | number | undefined): string | undefined =>
+    value === undefined ? undefined : writePhrase(journeyPhrases, key, value);
+  const thinkTime = thinkTimeMs === undefined ? undefined : formatMs(thinkTimeMs);
   const load =
-    users === undefined ? formatRate(design, journeyRatePerSecond(design, journey), 17) : `${users} users${thinkTime}`;
-  return [`journey ${writeJourneyName(name)}: ${operation}s ${load}`, ...writeSlos(journey)].join(" ");
+    users === undefined
+      ? [formatRate(design, journeyRatePerSecond(design, journey), 17)]
+      : [write("users", users), write("thinkTimeMs", thinkTime)];
+  const amounts = joinNonEmpty([write("operation", operation), ...load, ...writeSlos(journey)], " ");
+  const values = joinNonEmpty([amounts, write("consistency", consistency), write("priority", priority)], ", ");
+  return `journey ${writeJourneyName(name)}: ${values}`;
 }
 
 export function writeJourneyName(name: string): string {

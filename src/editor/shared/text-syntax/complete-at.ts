@@ -14,6 +14,7 @@ import {
   callChoices,
   catalogChoices,
   choicesFor,
+  headerChoices,
   journeyChoices,
   memberChoices,
 } from "./completion-choices.ts";
@@ -42,8 +43,7 @@ const maxChoices = 40;
 /** Each type, product, or name is checked with the parser, so these lists are shorter. */
 const maxNames = 8;
 /** Matches a setting's value, or else the position before a closing brace or at the end. */
-const placeholder =
-  /(?<=^[^{]*: )(?:[\d$]|none)[^){]*(?=\)?$)|(?<=^timeout |^batch |^view )\w+|^\d(?= retries)|(?=(?: \})?$)/;
+const placeholder = /(?<=^[^{]*: )(?:[\d$]|none)[^){]*(?=\)?$)|(?<=^view )\w+|(?=(?: \})?$)/;
 
 /**
  * Lists the completions at the caret, best first.
@@ -69,10 +69,14 @@ export function completeAt(text: string, caret: number, design: Design, isWholeD
     .flatMap((same) => same.slice(0, 1))
     .map((choice) => {
       const insertText = textOf(choice) + suffix;
-      const from = insertText.search(placeholder);
-      const to = from + insertText.length - insertText.replace(placeholder, "").length;
-      return { ...choice, at, insertText, selected: { from, to } };
+      return { ...choice, at, insertText, selected: findPlaceholder(insertText, choice.sample) };
     });
+}
+
+function findPlaceholder(text: string, sample: string | undefined): TextRange {
+  const from = sample === undefined ? text.search(placeholder) : text.indexOf(sample);
+  const value = sample ?? placeholder.exec(text)?.[0] ?? "";
+  return { from, to: from + value.length };
 }
 
 const textOf = ({ title, insertText = title }: Choice): string => insertText;
@@ -94,7 +98,11 @@ function findCandidates(request: Request, textBefore: string): Candidates {
   if (member !== undefined) return [member, matching(member, memberChoices(design))];
   if (/^journey [^{]*$/i.test(head)) {
     const unwritten = journeyChoices(design).filter(({ title }) => !otherText.includes(`${title}:`));
-    return [head, matching(head, unwritten), isWholeDesign ? " }" : ""];
+    const blocks = matching(head, unwritten);
+    // A name follows "from".
+    const values = /\bfrom [^,]*$/.test(head) ? undefined : /: .*/.exec(head)?.[0];
+    if (blocks.length === 0 && values !== undefined) return phraseCandidates(values, headerChoices);
+    return [head, blocks, isWholeDesign ? " }" : ""];
   }
   const item = /\((?:[^()]*,)? *(?:machine: )?([^(),]*)$/.exec(head)?.[1];
   // A stand-in at the caret shows what the parser expects there. As any value does, "x1" gives an unknown name a type.
@@ -103,7 +111,7 @@ function findCandidates(request: Request, textBefore: string): Candidates {
   );
   const component = nodes.at(-1);
   if (component === undefined || notes.length > 0) return none;
-  if (component.labelAt) return callCandidates(head.slice(component.labelAt.from));
+  if (component.labelAt) return phraseCandidates(head.slice(component.labelAt.from), callChoices);
   if (item !== undefined) return [item, itemChoices(item, component, request), ")"];
   const [, subject = "", machine = ""] = /^(.*) on ([\w.-]*)$/.exec(head) ?? [];
   const hosted = parseLine(subject).nodes.at(-1);
@@ -114,14 +122,25 @@ function findCandidates(request: Request, textBefore: string): Candidates {
   if (word === "" && !/[>→⇢⇒,] $/.test(head)) return none;
   const followsLabel = nodes.at(-2)?.labelAt && head.endsWith(`, ${word}`);
   const keywords = /^view?$/.test(head) ? [{ title: "view", hint: "new view", insertText: "view Name { }" }] : [];
-  return [word, [...matching(word, followsLabel ? callChoices : keywords), ...nameChoices(word, caller, request)]];
+  return [
+    word,
+    [...matchingPhrases(word, followsLabel ? callChoices : keywords), ...nameChoices(word, caller, request)],
+  ];
 }
 
 /** Completes the longest ending of a label that starts an option, such as "on wr" in "charge on wr". */
-function callCandidates(label: string): Candidates {
+function phraseCandidates(label: string, phrases: readonly Choice[]): Candidates {
   const endings = [...label.matchAll(/(?<=: | (?=\S))/g)].map(({ index }) => label.slice(index));
-  const word = endings.find((ending) => matching(ending, callChoices).length > 0);
-  return word === undefined ? none : [word, matching(word, callChoices)];
+  const word = endings.find((ending) => matchingPhrases(ending, phrases).length > 0);
+  return word === undefined ? none : [word, matchingPhrases(word, phrases)];
+}
+
+/** A phrase's sample value is only a placeholder, so "red" doesn't find "on miss of redis", nor "1" "10%". */
+function matchingPhrases(word: string, phrases: readonly Choice[]): readonly Choice[] {
+  const startsSample = (text: string): boolean => text.toLowerCase().startsWith(word.toLowerCase());
+  return matching(word, phrases)
+    .filter(({ minLength = 0 }) => word.length >= minLength)
+    .filter(({ sample = "" }) => word === "" || !sample.split(" ").some(startsSample));
 }
 
 function itemChoices(item: string, component: ParsedNode, { head, design }: Request): readonly Choice[] {

@@ -8,7 +8,13 @@ import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { ascending, getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";
-import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { parseTextSyntax, quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { callPhrases } from "#src/io/text-syntax/phrases/call-phrases.ts";
+import { journeyPhrases } from "#src/io/text-syntax/phrases/journey-phrases.ts";
+import { exampleOf } from "#src/io/text-syntax/phrases/text-phrase.ts";
+import { withAmounts } from "#src/io/text-syntax/plan-settings.ts";
+import { componentPhrases } from "#src/io/text-syntax/read-amounts.ts";
+import type { PhraseWording } from "#src/io/text-syntax/read-suffixes.ts";
 import { writeJourneyHeader } from "#src/io/text-syntax/write-amounts.ts";
 import { quoteMember } from "#src/io/text-syntax/write-view.ts";
 import { plainKind } from "../components/node-suggestions.ts";
@@ -19,25 +25,23 @@ export interface Choice {
   readonly kind?: string;
   /** Defaults to the title. */
   readonly insertText?: string;
+  /** The value in the text to select, so that typing replaces it. */
+  readonly sample?: string | undefined;
+  /** The number of characters to type before this is offered. */
+  readonly minLength?: number;
 }
 
-export const callChoices: readonly Choice[] = Object.entries({
-  "on read": "Only for reads",
-  "on write": "Only for writes",
-  "on miss": "After a cache miss",
-  "on hit": "After a cache hit",
-  always: "For every request",
-  async: "Doesn't block the caller",
-  synchronous: "Blocks the caller",
-  "timeout 2s": "",
-  "3 retries": "",
-  "batch 100": "Requests per call",
-  "as read": "",
-  "as write": "",
-  "in a transaction": "",
-  idempotent: "Safe to retry",
-  optional: "The caller ignores failures",
-}).map(([title, hint]) => ({ title, hint }));
+function toChoice(phrase: PhraseWording): Choice {
+  return {
+    title: exampleOf(phrase),
+    hint: phrase.meaning,
+    sample: phrase.sample,
+    minLength: phrase.needsContext ? 3 : 0,
+  };
+}
+
+export const callChoices: readonly Choice[] = callPhrases.map(toChoice);
+export const headerChoices: readonly Choice[] = journeyPhrases.map(toChoice);
 
 /** Lists the component types, then the products that have a preset named after them, then the other products. */
 export const catalogChoices: () => readonly Choice[] = once(() => {
@@ -77,14 +81,26 @@ export function choicesFor(node: DesignNode): NodeChoices {
       cpusPerInstance: deployment !== null,
     };
     const fields = kind.form.filter(({ name, group }) => applies[name] ?? applies[group] ?? true);
+    const pairs = fields.flatMap((field) => writeSetting(field, values).map((title) => ({ title, hint: "" })));
+    // The valid machines and hostings depend on the product, and have their own choices.
+    const numbers = fields.filter(({ input }) => input === "number" || input === "integer");
+    const phrases = componentPhrases.filter(({ key }) => numbers.some(({ name }) => name === key));
     return {
-      settings: fields.flatMap((field) => writeSetting(field, values).map((title) => ({ title, hint: "" }))),
+      settings: [...pairs, ...phrases.map(toChoice).filter(({ title }) => appliesTo(node, title))],
       machines: (deployment ? hostings : []).flatMap(machinesFor).map(({ id, cpus, memoryBytes }) => ({
         title: id,
         hint: `${cpus} vCPU, ${Math.round(memoryBytes / 2 ** 29) / 2} GiB`,
       })),
     };
   });
+}
+
+/** A phrase can have no effect although the type has its setting, such as "16 GB RAM" on a managed queue. */
+function appliesTo(node: DesignNode, phrase: string): boolean {
+  const [parsed] = parseTextSyntax(`a (${phrase})`).nodes;
+  const warnings: unknown[] = [];
+  if (parsed !== undefined) withAmounts(node, parsed, null, (warning) => warnings.push(warning));
+  return warnings.length === 0;
 }
 
 /** The parser reads these titles as phrases with another meaning. */

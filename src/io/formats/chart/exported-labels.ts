@@ -5,7 +5,7 @@ import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
-import { parseCallOptions } from "../../text-syntax/read-label.ts";
+import { parseCallOptions } from "../../text-syntax/phrases/call-options.ts";
 import type { Chart, ChartNode } from "./chart.ts";
 import { parseLabel } from "./label.ts";
 

@@ -6,7 +6,8 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, digits, integer, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts } from "../parsed-text.ts";
-import { connector, type Suffix, suffix } from "../read-suffixes.ts";
+import { type TextPhrase, worded } from "../phrases/text-phrase.ts";
+import { connector, type PhraseWording, type Suffix, suffix } from "../read-suffixes.ts";
 import { readHosting, readMachine } from "./read-machine.ts";
 import { duration, isCountAfter, numberNames, percent, period, toCount, toMs } from "./value-patterns.ts";
 
@@ -54,15 +55,30 @@ const disk = String.raw`(?:(?:gp[23]|ssds?|nvme|ebs|pd-ssd|pd-balanced|persisten
  * A key is a setting, or else has an entry in `fact-meanings.ts`. `after` follows the value, as in "4 vCPUs", and
  * `before` precedes it, as in "concurrency 80". A space stands for any whitespace.
  */
-type Row = readonly [key: string, value: ValueType, after: string, before?: string];
+type Row = readonly [
+  key: string,
+  value: ValueType,
+  after: string,
+  before?: string | undefined,
+  wording?: PhraseWording,
+];
+
+function wordedRow(wording: PhraseWording, [key, value, after, before]: Row): Row {
+  return [key, value, after, before, wording];
+}
 
 // biome-ignore format: one fact per line
 const callRows: readonly Row[] = [
-  ["responseBytes", size, "(?:per )?(?:responses?|repl(?:y|ies)|downloads?|pages?|segments?)(?: size)?", "responses?(?: size)?"],
-  ["requestBytes", size, "(?:per )?(?:upload|message|msg|event|write|log line)s?(?: size)?|requests?(?: size)?", "(?:request|upload|message|event)s?(?: size)?"],
-  ["payloadBytes", size, "(?:per )?(?:payload|file|image|photo|video|asset)s?(?: size)?|per (?:request|call)", "payloads?(?: size)?"],
-  ["inboundVolume", volume, "in|inbound|ingress|ingest(?:ed|ion)?|upload(?:s|ed)", "ingress|ingests?|uploads"],
-  ["volume", volume, "(?:egress|out|outbound|traffic|(?:data )?transfer)?", "egress|transfer|serv(?:es|ing)"],
+  wordedRow({ text: "# responses", sample: "40 kB", key: "responseBytes", meaning: "Size of each response" },
+    ["responseBytes", size, "(?:per )?(?:responses?|repl(?:y|ies)|downloads?|pages?|segments?)(?: size)?", "responses?(?: size)?"]),
+  wordedRow({ text: "# requests", sample: "2 MB", key: "requestBytes", meaning: "Size of each request" },
+    ["requestBytes", size, "(?:per )?(?:upload|message|msg|event|write|log line)s?(?: size)?|requests?(?: size)?", "(?:request|upload|message|event)s?(?: size)?"]),
+  wordedRow({ text: "# payloads", sample: "4 kB", key: "payloadBytes", meaning: "Data that a call reads or writes" },
+    ["payloadBytes", size, "(?:per )?(?:payload|file|image|photo|video|asset)s?(?: size)?|per (?:request|call)", "payloads?(?: size)?"]),
+  wordedRow({ text: "# ingest", sample: "100 MB/s", key: "inboundVolume", meaning: "Volume of requests", needsContext: true },
+    ["inboundVolume", volume, "in|inbound|ingress|ingest(?:ed|ion)?|upload(?:s|ed)", "ingress|ingests?|uploads"]),
+  wordedRow({ text: "# egress", sample: "50 TB/month", key: "volume", meaning: "Volume of responses", needsContext: true },
+    ["volume", volume, "(?:egress|out|outbound|traffic|(?:data )?transfer)?", "egress|transfer|serv(?:es|ing)"]),
 ];
 const item = "(?:per )?(?:item|row|record|doc|document|value|object)s?(?: size)?";
 
@@ -70,11 +86,15 @@ const item = "(?:per )?(?:item|row|record|doc|document|value|object)s?(?: size)?
 const rows: readonly Row[] = [
   ...callRows,
   ["itemSize", size, item, "(?:item|row|document|value) size"],
-  ["cpusPerInstance", cpus, "v?-?(?:cpu|core)s?|cpu cores?"],
-  ["ram", size, "ram", "ram"],
+  wordedRow({ text: "# vCPU", sample: "4", key: "cpusPerInstance", meaning: "vCPUs per instance" },
+    ["cpusPerInstance", cpus, "v?-?(?:cpu|core)s?|cpu cores?"]),
+  wordedRow({ text: "# RAM", sample: "16 GB", key: "ramBytes", meaning: "RAM per instance" },
+    ["ram", size, "ram", "ram"]),
   ["memory", size, "mem(?:ory)?", "memory"],
-  ["disk", size, `(?:${disk})?(?:disks?|storage|volumes?)|${disk}`, "disk"],
-  ["storedBytes", size, "data(?: ?set| size)?|stored", "data(?: ?set| size)?"],
+  wordedRow({ text: "# disk", sample: "1 TB", key: "diskBytes", meaning: "Disk per instance" },
+    ["disk", size, `(?:${disk})?(?:disks?|storage|volumes?)|${disk}`, "disk"]),
+  wordedRow({ text: "# of data", sample: "200 GB", key: "storedBytes", meaning: "Size of the stored data" },
+    ["storedBytes", size, "data(?: ?set| size)?|stored", "data(?: ?set| size)?"]),
   ["maxRetainedLogBytes", size, "max (?:wal|log)", "max (?:wal|log)"],
   ["iops", number, "(?:provisioned |p)?iops", "iops"],
   ["workers", number, "(?:(?:puma|gunicorn|unicorn|uvicorn|uwsgi|php-fpm|fpm) )?workers?|(?:worker )?process(?:es)?|procs"],
@@ -84,14 +104,17 @@ const rows: readonly Row[] = [
   ["accountConcurrency", number, "account concurrency", "account concurrency"],
   ["concurrency", number, "concurrency|concurrent requests", "(?:max )?concurrency"],
   ["maxConnections", number, "max connections", "max[ _]connections"],
-  ["capacityPerSecond", rate, `${each}|capacity`, "capacity"],
+  wordedRow({ text: "# each", sample: "500/s", key: "capacityPerSecond", meaning: "Capacity per instance" },
+    ["capacityPerSecond", rate, `${each}|capacity`, "capacity"]),
   ["rateLimitPerSecond", rate, "(?:rate )?limit|throttle|quota", "(?:rate )?limit(?:ed to)?|quota|throttle(?:d (?:at|to))?"],
-  ["ttlMs", time, "ttl", "ttl"],
+  wordedRow({ text: "TTL #", sample: "60s", key: "ttlMs", meaning: "Time until an entry expires" },
+    ["ttlMs", time, "ttl", "ttl"]),
   ["retention", time, "retention", "retention"],
   ["coldStartMs", time, "cold starts?", "cold starts?"],
   ["reconnectJitterMs", time, "(?:reconnect )?jitter", "(?:reconnect )?jitter"],
   ["replicationFactor", number, "[x×] replication", "replication factor|rf"],
-  ["zones", number, "(?:availability )?zones?|azs?"],
+  wordedRow({ text: "# zones", sample: "3", key: "zones", meaning: "Availability zones" },
+    ["zones", number, "(?:availability )?zones?|azs?"]),
   ["readUnits", number, "rcus?|read (?:capacity )?units?"],
   ["writeUnits", number, "wcus?|write (?:capacity )?units?"],
   ["requestUnits", number, "rus?(?:/s(?:ec)?)?|request units"],
@@ -109,7 +132,8 @@ const rows: readonly Row[] = [
   ["keys", number, "keys"],
   ["dailyActiveUsers", number, "daus?|daily (?:active )?users"],
   ["requestsPerUserPerDay", number, `req(?:uest)?s?(?:${per}user(?:${per}day)?|${per}day(?: each|${per}user)| each(?:${per}day)?)`],
-  ["discount", ratio, "(?:(?:reserved|commitment|committed use|savings plan) )?discount|off", "discount"],
+  wordedRow({ text: "# discount", sample: "30%", key: "discount", meaning: "Discount on the whole design" },
+    ["discount", ratio, "(?:(?:reserved|commitment|committed use|savings plan) )?discount|off", "discount"]),
 ];
 
 /** These come first, because "$3 per 1M input tokens" ends in a token count. */
@@ -189,7 +213,7 @@ function phrase(source: string, read: Suffix<Settings>["read"]): Suffix<Settings
   return suffix(source.replaceAll(" ", "\\s"), read);
 }
 
-function rowSuffixes([key, [pattern, toValue], after, before]: Row): readonly Suffix<Settings>[] {
+function rowSuffixes([key, [pattern, toValue], after, before, wording]: Row): readonly Suffix<Settings>[] {
   const read: Suffix<Settings>["read"] = (groups, preceding, { text }) => {
     const value = toValue(groups);
     // "4 workers" and "tier 2 workers" are components.
@@ -200,7 +224,7 @@ function rowSuffixes([key, [pattern, toValue], after, before]: Row): readonly Su
   return [
     ...(before === undefined ? [] : [`(?:${before})(?: ?(?:[:=]|[>≥]=?) ?| of | ?)${pattern}`]),
     `(?:${lead})?${pattern}[ -]?(?:of )?(?:${after})`,
-  ].map((source) => phrase(`${source}(?: ?(?:${each}))?`, read));
+  ].map((source) => ({ ...phrase(`${source}(?: ?(?:${each}))?`, read), wording }));
 }
 
 /** Compiling every pattern takes longer than parsing a sketch, so each group has a guard that most names fail. */
@@ -210,8 +234,14 @@ function guarded(source: string, suffixes: readonly Suffix<Settings>[]): readonl
 }
 
 /** Sizes and data volumes of a call. */
-export const sizeSuffixes: readonly Suffix<Settings>[] = guarded(size[0], [
-  ...[...callRows, ["payloadBytes", size, item] as const].flatMap(rowSuffixes),
+export const sizePhrases: readonly TextPhrase[] = callRows.flatMap((row) => {
+  const wording = row[4];
+  return wording ? { ...wording, suffixes: guarded(size[0], rowSuffixes(row)) } : [];
+});
+
+/** On a connection, the size of an item or a bare size is the payload. */
+export const payloadSuffixes: readonly Suffix<Settings>[] = guarded(size[0], [
+  ...rowSuffixes(["payloadBytes", size, item]),
   phrase(`${size[0]}(?: each)?`, (groups, before) =>
     before === "" || connector.test(before) ? { payloadBytes: size[1](groups) } : null,
   ),
@@ -280,14 +310,20 @@ const machineSuffixes: readonly Suffix<Settings>[] = [
     connector.test(before) ? readMachine([count, "x", name], before, found) : null,
   ),
   // The second pattern applies if the number is a version, as in "postgres 16 db.m5.large".
-  ...[`(${integer}|${numberNames.slice(1).join("|")})( ?[x×*] ?| )`, "()()"].map((count) =>
-    phrase(`(?:${on}|${machineLabel})?${count}${machine}(?: (?:gpu|${instance})s?)?(?: (?:${each}))?`, readMachine),
+  ...worded(
+    { text: "#", sample: "m7g.large", key: "machine", meaning: "Machine type" },
+    ...[`(${integer}|${numberNames.slice(1).join("|")})( ?[x×*] ?| )`, "()()"].map((count) =>
+      phrase(`(?:${on}|${machineLabel})?${count}${machine}(?: (?:gpu|${instance})s?)?(?: (?:${each}))?`, readMachine),
+    ),
   ),
 ];
 
 /** These come after all other amounts, because they have no label. */
 const lastSuffixes: readonly Suffix<Settings>[] = [
-  ...[3, 2, 1, 0].map((more) => phrase(`(${on})?([a-z][\\w-]*(?: [a-z][\\w-]*){${more}})`, readHosting)),
+  ...worded(
+    { text: "on #", sample: "fargate", key: "hosting", meaning: "Where it runs" },
+    ...[3, 2, 1, 0].map((more) => phrase(`(${on})?([a-z][\\w-]*(?: [a-z][\\w-]*){${more}})`, readHosting)),
+  ),
   phrase(`${size[0]}(?: ?(?:${each}))?`, (groups, before) =>
     // "70B" is the size of a model.
     /[:=<>]$/.test(before) || /^b$/i.test(groups[1] ?? "") ? null : { size: size[1](groups) },

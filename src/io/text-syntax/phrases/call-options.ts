@@ -1,0 +1,144 @@
+import type { Settings } from "#src/core/design/document.ts";
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
+import { payloadSuffixes } from "../facts/fact-phrases.ts";
+import { readCallPair } from "../facts/setting-pairs.ts";
+import type { Amounts, CallOptions } from "../parsed-text.ts";
+import { readAmounts, readCountBefore, retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
+import { readSuffixes, type Suffix, suffix, wordEnds } from "../read-suffixes.ts";
+import { startsWithUnit } from "../unknown-amount.ts";
+import { callPhrases } from "./call-phrases.ts";
+
+/** "key: value" precedes most phrases, because its value can look like one, as in "retry budget: 10%". */
+const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
+  ...timeoutSuffixes,
+  ...retrySuffixes,
+  suffix(String.raw`([a-z][\w ]*)(?::\s|\s?=\s?)([^,:=]+)`, ([key = "", value = ""]) => readCallPair(key, value)),
+  ...callPhrases.flatMap(({ suffixes }) => suffixes),
+  ...payloadSuffixes,
+];
+
+/** Parses call options. Returns null if the text contains anything else or sets an option twice. */
+export function parseCallOptions(text: string): CallOptions | null {
+  const { values, rest } = readSuffixes(text, callOptionSuffixes);
+  const entries = values.flatMap((value) => Object.entries(value));
+  const { fraction, isNoReply, isParallel, cacheName, edgeNumber, path, ...settings }: Settings =
+    Object.fromEntries(entries);
+  if (rest > 0 || entries.length === 0 || new Set(entries.map(([key]) => key)).size < entries.length) return null;
+  const inRoute = {
+    ...(isParallel === true && { isParallel }),
+    ...(typeof cacheName === "string" && { cacheName }),
+    ...(typeof edgeNumber === "number" && { edgeNumber }),
+    ...(typeof path === "number" && { path }),
+  };
+  return {
+    settings,
+    ...(hasKeys(inRoute) && { inRoute }),
+    ...(typeof fraction === "number" && { fraction }),
+    ...(isNoReply === true && { isNoReply }),
+    text: text.trim(),
+  };
+}
+
+/** In a label with one of these words, a percentage or a factor doesn't describe traffic. */
+export const otherMeasure =
+  /\b(?:hits?|miss(?:es)?|sl[ao]|uptime|availability|cpu|errors?|replica\w*|faster|slower|compress\w*|x86|batch\w*|bulk)\b/i;
+
+/** Unlike "optional" or "idempotency key", these phrases don't describe the word after them. */
+const startsWithPreposition = /^(?:on|in|as)\s/i;
+
+const sizedBatch = /batch(?=(?: size|(?:es)? of)? \d)/gi;
+
+/** Returns true if a phrase that parses as an option also means that option at this position in a label. */
+function isOption(option: object, phrase: string, before: string, after: string): boolean {
+  if ("timeoutMs" in option || "retries" in option) return true;
+  // Inference reads these from the label, because their meaning depends on the components: "replicate async".
+  if ("mode" in option || ("condition" in option && /hit|miss/.test(String(option.condition)))) return false;
+  if ("fraction" in option || "calls" in option) {
+    // A factor can be the size of a batch that has none, but a percentage can't.
+    const context = `${before} ${after}`.replace("fraction" in option ? /batch|bulk/gi : sizedBatch, "");
+    return !otherMeasure.test(context) && !/^(?:of|per)\b/i.test(after);
+  }
+  if (/\b(?:not|non|mark\w*)\b/i.test(before)) return false;
+  if (after === "") return true;
+  if (Object.values(option).some((value) => typeof value === "number")) {
+    // "batches of 100 rows" reads better whole, and inference finds its size.
+    const countsNoun = /^batch(?:es)? of/i.test(phrase) && /^\p{L}+s\b/u.test(after);
+    return !countsNoun && !startsWithUnit(after) && !/^(?:of|per|every)\b/i.test(after);
+  }
+  const isLeading = before === "" ? startsWithPreposition.test(phrase) : parseCallOptions(before) !== null;
+  // In "on read replica", the phrase runs into a name.
+  return isLeading && recognizeName(after).kind === null;
+}
+
+interface SplitLabel {
+  readonly label: string;
+  readonly flow: CallOptions | null;
+}
+
+/** Returns null if the phrase isn't an option, or repeats one. */
+function addOptions(phrase: string, flow: CallOptions | null): CallOptions | null {
+  return parseCallOptions(`${phrase} ${flow?.text ?? ""}`);
+}
+
+/** Reads the options in a label's last parentheses, as in "charge (timeout 2s)". */
+function extractFromParentheses(text: string, typed: CallOptions | null): SplitLabel {
+  const found = / ?\(([^()]{1,200})\)$/.exec(text);
+  if (found === null) return { label: text, flow: typed };
+  const [, inner = ""] = found;
+  const outer = text.slice(0, found.index);
+  const whole = addOptions(inner, typed);
+  if (whole !== null) return { label: outer, flow: whole };
+  const { label, flow } = extractOptions(inner, typed);
+  if (flow === typed || otherMeasure.test(outer)) return { label: text, flow: typed };
+  return { label: `${outer} (${label.replace(/^, ?/, "")})`.trim(), flow };
+}
+
+/** Moves the options in a label, such as "get quote timeout 2s", to the options that follow it. */
+export function extractOptions(text: string, typed: CallOptions | null): SplitLabel {
+  let { label, flow } = extractFromParentheses(text, typed);
+  let limit = label.length;
+  const mayHaveInnerOption = /\d/.test(label) || startsWithPreposition.test(label);
+  for (const end of [limit, ...(mayHaveInnerOption ? wordEnds(label) : [])]) {
+    if (end > limit) continue;
+    const head = label.slice(0, end);
+    const after = label.slice(end).trim();
+    const suffixes = callOptionSuffixes.map(
+      ({ read, ...patterns }): Suffix<object> => ({
+        ...patterns,
+        read: (groups, before, phrase) => {
+          const option = read(groups, before, phrase);
+          return option !== null && isOption(option, phrase.text, before, after) ? option : null;
+        },
+      }),
+    );
+    const { rest } = readSuffixes(head, suffixes);
+    if (rest === end || /\bx86$/i.test(head)) continue;
+    // In "optional x3 roughly", nothing before the count is a label.
+    const fromStart = addOptions(head, flow);
+    const longer = fromStart ?? addOptions(head.slice(rest), flow);
+    if (longer === null) continue;
+    flow = longer;
+    limit = fromStart === null ? rest : 0;
+    label = `${head.slice(0, limit).replace(/:$| -$/, "")} ${after}`.trim();
+  }
+  return { label, flow };
+}
+
+/**
+ * Splits the text after a comma, such as "timeout 2s hard", into options and unknown words. Returns null if it can be the
+ * next component, as "stripe timeout 2s", "async worker", and "3x resizer" can, or a value of the last one.
+ */
+export function splitLeadingOptions(text: string): { readonly options: string; readonly unknown: string } | null {
+  const end = wordEnds(text).find((each) => parseCallOptions(text.slice(0, each)) !== null);
+  if (end === undefined) return null;
+  const head = text.slice(0, end);
+  const tail = text.slice(end).trim();
+  const isAdjective = !/\d/.test(head) && !startsWithPreposition.test(head);
+  if (isAdjective || /^x86\b/i.test(head) || readCountBefore(`${head} x`) !== null) return null;
+  if (otherMeasure.test(tail) && /%$/.test(head)) return null;
+  if (startsWithUnit(tail) || tail.includes(": ") || readAmounts(text, true).rest === 0) return null;
+  const { label, flow } = extractOptions(tail, parseCallOptions(head));
+  const isName = !/^(?:of|per|for)\s/i.test(label) && recognizeName(label).kind !== null;
+  return isName || flow === null ? null : { options: flow.text, unknown: label };
+}

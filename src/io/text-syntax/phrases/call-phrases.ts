@@ -1,0 +1,122 @@
+import type { Settings } from "#src/core/design/document.ts";
+import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
+import { sizePhrases } from "../facts/fact-phrases.ts";
+import { percent } from "../facts/value-patterns.ts";
+import type { Amounts } from "../parsed-text.ts";
+import { retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
+import { suffix } from "../read-suffixes.ts";
+import { fixedPhrase, type TextPhrase } from "./text-phrase.ts";
+
+type CallPhrase = TextPhrase<Settings | Amounts>;
+
+/** Defines a phrase that picks one of several items, starting at 1. */
+function numberedPhrase(words: string, key: string, max: number, meaning: string): CallPhrase {
+  const pattern = `${words} (${integer})`.replaceAll(" ", "\\s");
+  const numbered = suffix(pattern, ([text]) => {
+    const number = toDecimal(text);
+    return number >= 1 && number <= max ? { [key]: number } : null;
+  });
+  return { text: `${words} #`, sample: "2", key, meaning, suffixes: [numbered] };
+}
+
+/** The phrases after a connection's colon. The first match wins, so "retry x3" comes before "x3". */
+export const callPhrases: readonly CallPhrase[] = [
+  fixedPhrase("on read", "condition", "read", "Only for reads", "on reads?"),
+  fixedPhrase("on write", "condition", "write", "Only for writes", "on writes?"),
+  fixedPhrase("on miss", "condition", "miss", "After a cache miss", "on (?:cache )?miss"),
+  fixedPhrase("on hit", "condition", "hit", "After a cache hit", "on (?:cache )?hit"),
+  {
+    text: "target group #",
+    sample: "orders",
+    key: "targetGroup",
+    meaning: "Targets in one group are copies",
+    suffixes: [suffix(String.raw`target\sgroup\s([^\s,;:]+)`, ([targetGroup = ""]) => ({ targetGroup }))],
+  },
+  fixedPhrase("always", "condition", "always", "For every request"),
+  fixedPhrase("async", "mode", "asynchronous", "Doesn't block the caller"),
+  fixedPhrase("synchronous", "mode", "synchronous", "Blocks the caller"),
+  { text: "timeout #", sample: "2s", key: "timeoutMs", meaning: "Time limit per attempt", suffixes: timeoutSuffixes },
+  {
+    text: "# retries",
+    sample: "3",
+    key: "retries",
+    meaning: "Attempts after a failure",
+    suffixes: [
+      ...retrySuffixes,
+      suffix(String.raw`retry\s(?:x(${integer})|(${integer})x)`, ([after, before]) => ({
+        retries: toDecimal(after ?? before),
+      })),
+    ],
+  },
+  {
+    text: "batch #",
+    sample: "100",
+    key: "batch",
+    meaning: "Writes per call",
+    suffixes: [
+      suffix(String.raw`batch(?:\ssize|(?:es)?\sof)?\s(${digits}k?)`, ([size = ""]) => {
+        const batch = amountOf(size);
+        return batch === null ? null : { batch };
+      }),
+    ],
+  },
+  fixedPhrase("as read", "operation", "read", "Reads, even for a write request"),
+  fixedPhrase("as write", "operation", "write", "Writes, even for a read request"),
+  {
+    ...fixedPhrase("as fallback", "condition", "fallback", "Only if the previous call fails"),
+    // In "use as fallback", the words are a label.
+    suffixes: [{ pattern: /(?:^|(?<=,))\s*as fallback$/i, read: () => ({ condition: "fallback" }) }],
+  },
+  fixedPhrase("as replication", "mode", "replication", "Copies the source's writes"),
+  fixedPhrase("in a transaction", "transaction", true, "The calls form one transaction"),
+  fixedPhrase("idempotent", "idempotent", true, "Safe to retry", "idempotent|(?:an )?idempotency keys?"),
+  fixedPhrase("optional", "optional", true, "The caller ignores failures"),
+  {
+    text: "x#",
+    sample: "3",
+    key: "calls",
+    meaning: "Calls per request",
+    suffixes: [
+      suffix(String.raw`~?(?:[x×*]\s?(${decimal})|(${decimal})[x×])`, ([after, before]) => ({
+        calls: toDecimal(after ?? before),
+      })),
+    ],
+  },
+  {
+    ...fixedPhrase("in parallel", "isParallel", true, "Makes the calls at once", "(?:in )?parallel"),
+    needsContext: true,
+  },
+  {
+    text: "#",
+    sample: "10%",
+    key: "fraction",
+    meaning: "Percentage of the caller's requests",
+    suffixes: [suffix(`~?${percent}`, ([number]) => ({ fraction: toRatio(number) }))],
+  },
+  {
+    text: "weight #",
+    sample: "3",
+    key: "weight",
+    meaning: "Relative traffic from a router",
+    suffixes: [suffix(String.raw`weight\s(${decimal})`, ([weight]) => ({ weight: toDecimal(weight) }))],
+  },
+  ...sizePhrases,
+  fixedPhrase("ends loop", "endsLoop", true, "The target doesn't continue the loop"),
+  fixedPhrase("not a reply", "isNoReply", true, "A call back to the caller has traffic"),
+  fixedPhrase("routes only", "calls", {}, "Only journey blocks make this call"),
+  numberedPhrase("via connection", "edgeNumber", 9999, "Another connection to the same target"),
+  { ...numberedPhrase("via path", "path", 999, "A router's path in a journey block"), needsContext: true },
+  {
+    text: "on miss of #",
+    sample: "redis",
+    key: "cacheName",
+    meaning: "After a miss in that cache",
+    needsContext: true,
+    suffixes: [
+      suffix(String.raw`on\s(miss|hit)\sof\s([^,:]+)`, ([outcome = "", cacheName = ""]) => ({
+        condition: outcome.toLowerCase(),
+        cacheName,
+      })),
+    ],
+  },
+];

@@ -1,0 +1,93 @@
+import type { JsonValue } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import type { Amounts, ParsedJourney, ParsedRate, ParseWarning, TextRange } from "../parsed-text.ts";
+import { mergeAmounts } from "../read-amounts.ts";
+import { markLostRate } from "../unknown-amount.ts";
+import { type HeaderItem, isKnown } from "./split-header.ts";
+
+interface HeaderValues {
+  readonly values: Omit<ParsedJourney, "name">;
+  readonly problems: readonly ParseWarning[];
+}
+
+function rateOf({ amounts, fact }: HeaderItem): ParsedRate | undefined {
+  const [path, perSecond] = fact ?? [];
+  const isRate = path === "ratePerSecond" && typeof perSecond === "number";
+  return isRate ? { operation: "read", perSecond, isTotal: true } : amounts?.rates?.[0];
+}
+
+/** Of an average and a peak, only the peak counts. "peak" can stand between them, so the higher rate is the peak. */
+function pickRate(items: readonly HeaderItem[]): { rate: ParsedRate | undefined; unused: readonly HeaderItem[] } {
+  const rates = items.flatMap((item) => rateOf(item) ?? []);
+  const [first, second] = rates;
+  if (first && second?.isTotal && rates.length === 2 && rates.some(({ isPeak }) => isPeak)) {
+    const peak = second.perSecond > first.perSecond ? second : first;
+    return { rate: peak, unused: [] };
+  }
+  return { rate: first, unused: items.filter(rateOf).slice(1) };
+}
+
+/** Joins adjacent items, so that one warning covers them. */
+function joinAdjacent(items: readonly HeaderItem[], picked: readonly HeaderItem[]): readonly string[] {
+  return items
+    .map((item) => (picked.includes(item) ? item.text : "\n"))
+    .join(" ")
+    .split("\n")
+    .map((text) => text.trim())
+    .filter((text) => text !== "");
+}
+
+function warnAboutUnknown(text: string, at: TextRange): ParseWarning {
+  const warning = markLostRate({ at, text: `“${text}” isn't a value of a journey, so it's ignored.` }, text);
+  return warning.losesRate ? { ...warning, text: `${warning.text} Write one rate, as in “writes 60/s”.` } : warning;
+}
+
+/** Removes a fact that the planner needs before the journey exists. Any other type of value stays, to be rejected. */
+function takeNumber(facts: Map<string, JsonValue>, path: string): number | undefined {
+  const value = facts.get(path);
+  return typeof value === "number" && facts.delete(path) ? value : undefined;
+}
+
+/** Combines a header's items, and warns about those that have no effect. */
+export function toHeaderValues(items: readonly HeaderItem[], at: TextRange): HeaderValues {
+  const { rate, unused } = pickRate(items);
+  const otherLoads = [...unused];
+  const unknown: HeaderItem[] = [];
+  const facts = new Map<string, JsonValue>();
+  let slos: Amounts = {};
+  for (const [index, item] of items.entries()) {
+    if (rateOf(item) !== undefined) continue;
+    const { fact, amounts = {} } = item;
+    // In "10% sampled", the percentage isn't an availability. One that's high enough for an SLO is.
+    const isSlo = isKnown(items[index + 1] ?? item) || (amounts.percentage ?? 0) >= 0.95;
+    const availability = amounts.availability ?? (isSlo && !slos.availability ? amounts.percentage : undefined);
+    const { latencyTargets } = amounts;
+    if (rate && (fact?.[0] === "users" || fact?.[0] === "thinkTimeMs")) otherLoads.push(item);
+    else if (fact && (facts.get(fact[0]) ?? fact[1]) === fact[1]) facts.set(...fact);
+    else if ((latencyTargets ?? availability) === undefined) unknown.push(item);
+    else slos = mergeAmounts(slos, definedFields({ latencyTargets, availability }));
+  }
+  // "60 orders/s" only suggests writes, but "writes 60/s" states them.
+  const rateItem = items.find(rateOf);
+  const rateOperation = rateItem && !rateOf(rateItem)?.isTotal ? rateOf(rateItem)?.operation : undefined;
+  const isStatedInRate = /read|write/i.test(rateItem?.text ?? "");
+  const operation = isStatedInRate ? rateOperation : (facts.get("operation") ?? rateOperation);
+  unknown.push(...items.filter(({ fact }) => fact?.[0] === "operation" && fact[1] !== operation));
+  facts.delete("operation");
+  const users = takeNumber(facts, "users");
+  const thinkTimeMs = takeNumber(facts, "thinkTimeMs");
+  const loadWarnings = joinAdjacent(items, otherLoads).map((text) =>
+    markLostRate({ at, text: `A journey takes one rate or number of users, so “${text}” is ignored.` }, text),
+  );
+  return {
+    values: {
+      at,
+      ...((operation === "read" || operation === "write") && { operation }),
+      ...definedFields({ ratePerSecond: rate?.perSecond, isMean: rate?.isMean, users, thinkTimeMs }),
+      slos,
+      facts: [...facts],
+      exactCallers: [],
+    },
+    problems: [...loadWarnings, ...joinAdjacent(items, unknown).map((text) => warnAboutUnknown(text, at))],
+  };
+}

@@ -1,0 +1,133 @@
+import type { JsonValue } from "#src/core/design/document.ts";
+import { fieldsOf, readFact } from "../declarations/record-facts.ts";
+import { percent } from "../facts/value-patterns.ts";
+import type { Amounts, ExactFact } from "../parsed-text.ts";
+import { commonSuffixes } from "../read-amounts.ts";
+import { readSuffixes, type Suffix, suffix } from "../read-suffixes.ts";
+import { journeyPhrases } from "./journey-phrases.ts";
+
+/** One phrase of a journey's header, or a word that has neither `amounts` nor a `fact`. */
+export interface HeaderItem {
+  readonly text: string;
+  readonly amounts?: Amounts;
+  readonly fact?: ExactFact;
+}
+
+function readField(text: string): HeaderItem | null {
+  const fact = readFact(text.replace(/\s?[:=]\s?/, ": "), fieldsOf("journeys"));
+  return fact === null || fact[0] === "id" ? null : { text, fact };
+}
+
+/** Matches "key: value" and "… trait". Only a number can have a second word, which is its unit. */
+const fieldSuffixes: readonly Suffix<HeaderItem>[] = [3, 2, 1, 0].map((moreWords) =>
+  suffix(
+    String.raw`[a-z]+(?:\s[a-z]+){${moreWords}}(?:\strait|\s?[:=]\s?(?:\d[^\s:]*(?<!,)\s)?[^\s:]+)`,
+    (_groups, _before, { text }) => readField(text),
+  ),
+);
+
+function toItems<Value>(
+  suffixes: readonly Suffix<Value>[],
+  toItem: (value: Value) => Omit<HeaderItem, "text">,
+): readonly Suffix<HeaderItem>[] {
+  return suffixes.map(({ pattern, read }) => ({
+    pattern,
+    read: (groups, before, phrase) => {
+      const value = read(groups, before, phrase);
+      return value === null ? null : { text: phrase.text, ...toItem(value) };
+    },
+  }));
+}
+
+const phraseSuffixes: readonly Suffix<HeaderItem>[] = journeyPhrases.flatMap(({ key, suffixes }) =>
+  toItems(suffixes, (values) => ({ fact: [key, values[key] as JsonValue] })),
+);
+const amountSuffixes: readonly Suffix<HeaderItem>[] = toItems(commonSuffixes, (amounts) => ({ amounts }));
+
+const itemSuffixes: readonly Suffix<HeaderItem>[] = [
+  // A journey has one operation, so "90% reads" is neither its availability nor its operation.
+  suffix(String.raw`${percent}\s(?:read|write)s?`, (_groups, _before, { text }) => ({ text })),
+  ...fieldSuffixes,
+  ...phraseSuffixes,
+  ...amountSuffixes,
+];
+
+/** A JSON value can be longer than any phrase, and can contain commas. */
+const jsonField = /(?<=^|[\s,])((?:[a-z]{1,30} ){0,3}[a-z]{1,30}: (?:\{[^{}]{0,8000}\}|\[[^[\]]{0,8000}\]))/i;
+
+function readWords(text: string): readonly HeaderItem[] {
+  const reversed: HeaderItem[] = [];
+  let head = text.replace(/[()]|(?<!\d),|,(?!\d)/g, ", ");
+  while (true) {
+    head = head.slice(0, head.split("").findLastIndex((char) => /[^\s,]/.test(char)) + 1);
+    if (head === "") return reversed.reverse();
+    const { values, rest } = readSuffixes(head, itemSuffixes);
+    const end = values.length > 0 ? rest : head.lastIndexOf(" ") + 1;
+    reversed.push(...(values.length > 0 ? values.toReversed() : [{ text: head.slice(end) }]));
+    head = head.slice(0, end);
+  }
+}
+
+/** The words before the key can belong to another phrase. */
+function readJsonField(text: string): readonly HeaderItem[] {
+  for (const { index } of text.slice(0, text.indexOf(":")).matchAll(/\S+/g)) {
+    const field = readField(text.slice(index));
+    if (field !== null) return [...readWords(text.slice(0, index)), field];
+  }
+  return [{ text }];
+}
+
+/** Reads a header's values, in any order and with or without commas. */
+export function readHeaderItems(text: string): readonly HeaderItem[] {
+  return text.split(jsonField).flatMap((part, index) => (index % 2 === 0 ? readWords(part) : readJsonField(part)));
+}
+
+function isLoad({ amounts, fact }: HeaderItem): boolean {
+  return amounts?.rates !== undefined || fact?.[0] === "users" || fact?.[0] === "ratePerSecond";
+}
+
+export function isKnown({ amounts, fact }: HeaderItem): boolean {
+  return (amounts ?? fact) !== undefined;
+}
+
+/** Whether the items after a colon are values, and not more of a name such as "Feed: read posts" or "Sale: 50% off". */
+function startsValues(items: readonly HeaderItem[]): boolean {
+  const [first] = items;
+  if (first === undefined) return true;
+  const load = items.findIndex(isLoad);
+  if (items[load - 1]?.text.endsWith(":")) return false;
+  const isSlo = (first.amounts?.latencyTargets ?? first.amounts?.availability) !== undefined;
+  const isOrdinary = /^(?:read|write)$/i.test(first.text) || (first.amounts && !isSlo);
+  return isLoad(first) || items.slice(0, isOrdinary ? 2 : 1).every(isKnown);
+}
+
+/** Without a colon, a phrase that has no number, as in "Bulk writes 5/s", can be the end of the name. */
+const numberSuffixes: readonly Suffix<HeaderItem>[] = [...phraseSuffixes, ...amountSuffixes].map(
+  ({ pattern, read }) => ({
+    pattern,
+    read: (groups, before, phrase) => (/\d/.test(phrase.text) ? read(groups, before, phrase) : null),
+  }),
+);
+
+/** Returns the offset of the last run of amounts that has a load, or null if there's none. */
+function findLoad(text: string): number | null {
+  const spaced = text.replace(/[()]/g, " ");
+  for (const { index } of [...spaced.matchAll(/[^\s,](?=,?\s|,?$)/g)].reverse()) {
+    const { values, rest } = readSuffixes(spaced.slice(0, index + 1), numberSuffixes);
+    if (values.some(isLoad)) return rest + Number(text.charAt(rest) === ")");
+  }
+  return null;
+}
+
+const maxColonsInName = 4;
+
+/** Splits the text after "journey" into a name, which can contain colons and numbers, and the values. */
+export function splitHeader(text: string): { readonly name: string; readonly items: readonly HeaderItem[] } {
+  for (const { index } of [...text.matchAll(/:/g)].slice(0, maxColonsInName)) {
+    const name = text.slice(0, index);
+    const items = readHeaderItems(text.slice(index + 1));
+    if (startsValues(items) && (items.some(isLoad) || findLoad(name) === null)) return { name, items };
+  }
+  const end = findLoad(text) ?? readSuffixes(text, numberSuffixes).rest;
+  return { name: text.slice(0, end).replace(/:$/, ""), items: readHeaderItems(text.slice(end)) };
+}
