@@ -40,7 +40,7 @@ export async function syncFile(
   }
 
   const changed = await requestFile(link);
-  const { design, revision, removedItems } = getState();
+  const { design, revision } = getState();
   const { text, printed } = await print(design, link);
   const hasEdits = printed !== link.printed;
   if (changed === null) {
@@ -51,7 +51,7 @@ export async function syncFile(
   const file: WatchedFile = JSON.parse(changed);
   // The page can close before it gets the response to a save.
   if (file.text.trimEnd() === text.trimEnd()) return record(design, file.version);
-  const next = await readContent(design, file, removedItems);
+  const next = await readContent(design, file, session.getTextHistory());
   // A design file with comments can differ from the printout and still have the same design.
   if (!file.isText && (await print(next, link)).text === text) return record(design, file.version);
   if (signal.aborted || getState().design !== design) return null;

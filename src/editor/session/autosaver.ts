@@ -1,13 +1,14 @@
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { errorMessageOf } from "#src/core/util/result.ts";
+import { errorMessageOf, succeed } from "#src/core/util/result.ts";
 import type {
   Clock,
   DesignStorage,
   LoadedDesign,
   SaveExtras,
   StorageError,
+  StorageResult,
   UnsavedEdits,
   WriterLock,
 } from "./ports.ts";
@@ -42,9 +43,13 @@ interface SaverOptions {
   readonly onMoved: (designId: string, reason: "conflict" | "vanished", name: string) => void;
   /** Called if this tab is read-only and its last edits had a conflict, so they were saved as a separate design. */
   readonly onCopied: (name: string) => void;
-  /** Called with the stored design if another tab changed it. */
-  readonly onReloaded: (design: Design) => void;
+  /** Called before this tab becomes read-only because another took over. A change made during the call is saved. */
+  readonly onLosingLock: () => void;
+  /** Called with the stored design and its editing state if another tab changed them. */
+  readonly onReloaded: (design: Design, editing: string | null) => void;
 }
+
+type LatestDesign = LoadedDesign & { readonly editing: string | null };
 
 export interface Saver extends Pick<Session, "flush" | "saveBeforeUnload" | "forceSave" | "takeOver" | "close"> {
   scheduleSave(): void;
@@ -129,6 +134,7 @@ export function createSaver(options: SaverOptions): Saver {
     void newHandle.lost.then(() => {
       if (lockHandle !== newHandle || closed) return;
       lockHandle = null;
+      options.onLosingLock();
       becomeReadOnly(lockLostMessage);
       void saveUntilClean();
     });
@@ -276,14 +282,16 @@ export function createSaver(options: SaverOptions): Saver {
   if (isDirty()) schedule(0);
 
   /** Loads again if this tab saved during the load, because the result might be older than that save. */
-  async function loadLatest(): ReturnType<DesignStorage["load"]> {
+  async function loadLatest(): Promise<StorageResult<LatestDesign>> {
     const before = commitCount;
     const loaded = await storage.load(designId);
-    return commitCount === before ? loaded : loadLatest();
+    const editing = await storage.loadEditingState(designId);
+    if (commitCount !== before) return loadLatest();
+    return loaded.ok ? succeed({ ...loaded.value, editing: editing.ok ? editing.value : null }) : loaded;
   }
 
   /** Shows another tab's edits. If this tab has unsaved edits too, its next save detects the conflict instead. */
-  function applyLoaded({ design, summary, unsaved }: LoadedDesign): void {
+  function applyLoaded({ design, summary, unsaved, editing }: LatestDesign): void {
     const inheritsEdits =
       unsaved !== undefined &&
       readOnly === null &&
@@ -291,7 +299,7 @@ export function createSaver(options: SaverOptions): Saver {
     if (inheritsEdits || (!isDirty() && summary.revision !== storedRevision)) {
       storedRevision = summary.revision;
       startedRevision = storedRevision;
-      options.onReloaded(design);
+      options.onReloaded(design, unsaved?.editing ?? editing);
       cancelTimer();
       savedRevision = options.current().revision;
     }

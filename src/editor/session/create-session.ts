@@ -3,6 +3,7 @@ import { applyChange } from "#src/core/design/change.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
+import { noRemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
@@ -20,6 +21,7 @@ import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
 import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
+import { recentTextEdits } from "./recent-text-edits.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController } from "./simulation-controller.ts";
@@ -30,6 +32,7 @@ const minLoad = 0.1;
 export function createSession(options: SessionOptions): Session {
   const { clock, engine, maxLoad = 100 } = options;
   const listeners = new Set<ChangeListener>();
+  const lockListeners = new Set<() => void>();
   const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
   let noticeCount = 0;
 
@@ -43,6 +46,7 @@ export function createSession(options: SessionOptions): Session {
     modelRevision: options.revision,
     ...historyState(restoredEditing.steps),
     drafts: restoredEditing.drafts,
+    removedItems: restoredEditing.removedItems ?? noRemovedItems,
     selectedNodes: new Set(),
     selectedEdges: new Set(),
     tool: "select",
@@ -85,7 +89,8 @@ export function createSession(options: SessionOptions): Session {
           current: getState,
           extras() {
             const steps = edits.steps();
-            const editing = serializeEditingState({ steps, drafts: getState().drafts });
+            const { drafts, removedItems } = getState();
+            const editing = serializeEditingState({ steps, drafts, removedItems });
             return editing === null ? {} : { editing, images: collectStepImages(steps) };
           },
           getFieldEdit() {
@@ -105,7 +110,14 @@ export function createSession(options: SessionOptions): Session {
             }
           },
           onCopied: notifyOfCopy,
-          onReloaded: (design) => change(withCurrentProducts(design), "load"),
+          onLosingLock() {
+            for (const listener of lockListeners) listener();
+          },
+          onReloaded(design, editing) {
+            change(withCurrentProducts(design), "load");
+            const { drafts, removedItems = getState().removedItems } = parseEditingState(editing);
+            setState({ drafts, removedItems });
+          },
         });
 
   function notifyOfCopy(name: string): void {
@@ -153,6 +165,7 @@ export function createSession(options: SessionOptions): Session {
   const edits = createEditController({
     store,
     clock,
+    kinds: options.kinds,
     steps: restoredEditing.steps,
     isValidDesign: (design) => readDesignFile(printDesignFile(design), options.kinds).ok,
     checkEditable,
@@ -221,6 +234,7 @@ export function createSession(options: SessionOptions): Session {
     run,
     runOrNotify,
     applyDesign: edits.applyDesign,
+    getTextHistory: () => ({ removed: getState().removedItems, recentEdits: recentTextEdits(edits.steps().done) }),
     undo: edits.undo,
     redo() {
       edits.redo();
@@ -246,6 +260,7 @@ export function createSession(options: SessionOptions): Session {
     setFollowerEditable: (message, canEdit) =>
       setState({ saveState: canEdit ? { state: "lent", message } : followerSaveState(message) }),
     onChange: (listener) => addListener(listeners, listener),
+    onLosingLock: (listener) => addListener(lockListeners, listener),
     select,
     setTool: (tool) => setState({ tool }),
     setLoad(load) {

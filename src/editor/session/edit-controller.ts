@@ -4,6 +4,9 @@ import { describeChangedGuesses } from "#src/core/assumptions/changed-guesses.ts
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#src/core/design/change.ts";
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Command, Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { trackRemovedItems } from "#src/core/design/removed/track-removed-items.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { changesTraits } from "#src/core/inference/traits/traits.ts";
@@ -17,6 +20,7 @@ import { describeSharedEdit, viewState } from "./view-state.ts";
 export interface EditControllerOptions {
   readonly store: StoreApi<SessionState>;
   readonly clock: Clock;
+  readonly kinds: KindDirectory;
   /** The undo history that was saved with the design. */
   readonly steps: UndoStacks;
   /** Validates the design that results from applying an undo step loaded from storage. */
@@ -47,10 +51,11 @@ export interface EditController
 
 /** Applies all changes to the design: user commands, which can be undone, and loaded or remote changes. */
 export function createEditController(options: EditControllerOptions): EditController {
-  const { store, clock, isValidDesign, checkEditable, notify, onChange, onInvalidate } = options;
+  const { store, clock, kinds, isValidDesign, checkEditable, notify, onChange, onInvalidate } = options;
   const { getState, setState } = store;
   const history = createUndoHistory(options.steps);
   let collaborativeUndo: CollaborativeUndo | null = null;
+  let removedAtStepStart = getState().removedItems;
   let fieldEditCount = 0;
   /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
   let fieldEdit: {
@@ -66,12 +71,18 @@ export function createEditController(options: EditControllerOptions): EditContro
     return { nodes: selectedNodes, edges: selectedEdges, viewId: diagram.shown?.view.id };
   }
 
+  function trackRemoved(difference: Change, reusesIds = false): RemovedItems {
+    const { design: before, removedItems } = getState();
+    return trackRemovedItems(removedItems, { before, change: difference, kinds, reusesIds });
+  }
+
   function commitChange(
     design: Design,
     difference: Change,
     source: ChangeSource,
     nextSelection = selection(),
     isUndo = false,
+    removedItems = trackRemoved(difference),
   ): void {
     const scope = changesTraits(difference) ? "metrics" : changeScopeOf(difference);
     if (isUndo && fieldEdit !== null) fieldEdit.changedGuesses = [];
@@ -80,6 +91,7 @@ export function createEditController(options: EditControllerOptions): EditContro
       // That notice's button would now undo another edit.
       notice: notice?.action === undoAction && source === "user" ? null : notice,
       revision: revision + 1,
+      removedItems,
       whatIfEffects: pruneWhatIfEffects(design, whatIfEffects),
       ...historyState(history.steps()),
     }));
@@ -141,14 +153,21 @@ export function createEditController(options: EditControllerOptions): EditContro
     const difference = inferred === outcome.value ? edit : diffDesigns(before, inferred);
     if (isEmpty(difference)) return null;
     const design = applyChange(before, difference);
+    const reusesIds = !isInferred;
+    let removedItems: RemovedItems;
     if (previousStep === null || stepStart === null) {
+      removedAtStepStart = getState().removedItems;
+      removedItems = trackRemoved(difference, reusesIds);
       history.push({ label, change: difference, mergeKey, atMs, selectionBefore: selection() });
     } else {
       const mergedChange = diffDesigns(stepStart, design);
+      // Only the whole step counts, so a half-typed name isn't remembered.
+      const step = { before: stepStart, change: mergedChange, kinds, reusesIds };
+      removedItems = trackRemovedItems(removedAtStepStart, step);
       if (isEmpty(mergedChange)) history.dropNewest();
       else history.replaceNewest({ ...previousStep, change: mergedChange, mergeKey, atMs });
     }
-    commitChange(design, difference, "user");
+    commitChange(design, difference, "user", selection(), false, removedItems);
     const changedGuesses = describeChangedGuesses(origin, edited, inferred);
     if (fieldEdit === null) reportGuesses(changedGuesses);
     else if (changedGuesses.length > 0 || origin !== before) fieldEdit.changedGuesses = changedGuesses;

@@ -1,15 +1,19 @@
+import * as v from "valibot";
 import type { Change } from "#src/core/design/change.ts";
-import { currentVersion } from "#src/core/design/design-schema.ts";
+import { changeSchema } from "#src/core/design/change-schema.ts";
+import { currentVersion, nodeSchema } from "#src/core/design/design-schema.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { itemTables, noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
 
-/** The undo history and field drafts, which are saved with a design so that they survive a reload. */
+/** The state that is saved beside a design, so that it survives a reload. */
 interface EditingState {
   readonly steps: UndoStacks;
   readonly drafts: ReadonlyMap<string, FieldDraft>;
+  readonly removedItems?: RemovedItems;
 }
 
 export const emptyEditingState: EditingState = { steps: { done: [], undone: [] }, drafts: new Map() };
@@ -25,7 +29,7 @@ const maxLength = 1_000_000;
  * Serializes the state within the size limit, preferring the newest undo steps, then redo steps. Returns null if there
  * is nothing to save.
  */
-export function serializeEditingState({ steps, drafts }: EditingState): string | null {
+export function serializeEditingState({ steps, drafts, removedItems = noRemovedItems }: EditingState): string | null {
   const draftText = JSON.stringify([...drafts].slice(-maxDrafts));
   let remainingLength = maxLength - draftText.length;
   if (remainingLength < 0) return null;
@@ -43,9 +47,26 @@ export function serializeEditingState({ steps, drafts }: EditingState): string |
   };
   const done = takeNewest(steps.done);
   const undone = takeNewest(steps.undone);
-  if (done.length + undone.length + drafts.size === 0) return null;
-  return `{"version":${version},"design":${currentVersion},"drafts":${draftText},"done":[${done}],"undone":[${undone}]}`;
+  if (done.length + undone.length + drafts.size === 0 && removedItems === noRemovedItems) return null;
+  const removed = serializeRemovedItems(removedItems);
+  return `{"version":${version},"design":${currentVersion},"drafts":${draftText},"done":[${done}],"undone":[${undone}]${removed}}`;
 }
+
+/** Removed items have their own size limit. */
+const serializeRemovedItems = memoize((removed: RemovedItems): string =>
+  removed === noRemovedItems ? "" : `,"removed":${JSON.stringify(removed)}`,
+);
+
+const itemRefSchema = v.object({
+  table: v.picklist(itemTables),
+  id: v.string(),
+  overlapped: v.exactOptional(v.array(v.string())),
+});
+const removedItemsSchema = v.object({
+  items: v.array(itemRefSchema),
+  restoration: changeSchema,
+  renamed: v.exactOptional(v.array(nodeSchema)),
+});
 
 const serializeStep = memoize((step: UndoStep): string => {
   const { label, change, selectionBefore, selectionAfter } = step;
@@ -85,7 +106,9 @@ export function parseEditingState(text: string | null): EditingState {
     const value: unknown = JSON.parse(text);
     if (!isPlainRecord(value) || value["version"] !== version || value["design"] !== currentVersion)
       return emptyEditingState;
+    const removed = v.safeParse(removedItemsSchema, value["removed"]);
     return {
+      ...(removed.success && { removedItems: removed.output }),
       steps: { done: expectArray(value["done"]).map(parseStep), undone: expectArray(value["undone"]).map(parseStep) },
       drafts: new Map(expectArray(value["drafts"]).map(parseDraft)),
     };

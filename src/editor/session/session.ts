@@ -3,6 +3,7 @@ import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
@@ -10,6 +11,7 @@ import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
+import type { TextHistory } from "#src/io/live-text/text-view.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { PanePage } from "./pane-pages.ts";
@@ -131,6 +133,8 @@ export interface SessionState extends BackgroundAnalysisStates {
    * Field text that can't be applied to the design, keyed by field name. Drafts are saved separately from the design.
    */
   readonly drafts: ReadonlyMap<string, FieldDraft>;
+  /** Saved with the drafts, so that a line of text that returns restores its items. */
+  readonly removedItems: RemovedItems;
   readonly selectedNodes: ReadonlySet<string>;
   readonly selectedEdges: ReadonlySet<string>;
   readonly tool: Tool;
@@ -209,6 +213,7 @@ export interface Session {
   leaveField(field: string): void;
   /** Returns a function that reverts the field edit to this point, and returns true if that changed anything. */
   checkpointField(): () => boolean;
+  getTextHistory(): TextHistory;
   /** Passing null deletes the draft. */
   setDraft(key: string, draft: FieldDraft | null): void;
   undo(): void;
@@ -221,6 +226,8 @@ export interface Session {
   setFollowerEditable(message: string, canEdit: boolean): void;
   /** Calls the listener with each change and its source. Returns an unsubscribe function. */
   onChange(listener: ChangeListener): () => void;
+  /** Calls the listener when another tab takes over, while a draft can still be saved. Returns an unsubscribe function. */
+  onLosingLock(listener: () => void): () => void;
   /** Ignores the items outside the open view. If there are only such items, opens the main diagram. */
   select(nodes: Iterable<string>, edges: Iterable<string>): void;
   setTool(tool: Tool): void;

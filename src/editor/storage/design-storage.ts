@@ -242,7 +242,10 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
         if (changed.value.revision !== stored.revision) {
           await database.snapshots.put(snapshotOf(changed.value));
           if (stored.revision === since) await deleteSnapshotIfUnnamed(database, id, since);
-          await putEditingRecord(database, id, null);
+          // Only a rename gets here, and it leaves drafts, removed items, and undo steps valid.
+          const editing = await database.editing.get(id);
+          const isCurrent = editing?.revision === stored.revision;
+          await putEditingRecord(database, id, isCurrent ? { ...editing, revision: changed.value.revision } : null);
         }
         return succeed(changed.value);
       }),

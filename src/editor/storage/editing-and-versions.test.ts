@@ -10,7 +10,7 @@ import { writeWithQuotaRetry } from "./write-with-quota-retry.ts";
 
 const openBrowser = (factory = new IDBFactory()) => openTestStorage(testKinds, factory, IDBKeyRange);
 
-test("editing state is loaded only for the revision that it was saved with", async () => {
+test("editing state lasts until the next save, also through a rename", async () => {
   const { storage } = openBrowser();
   const { id } = expectStored(await storage.create(emptyDesign("One")));
   expect(expectStored(await storage.loadEditingState(id))).toBeNull();
@@ -22,7 +22,7 @@ test("editing state is loaded only for the revision that it was saved with", asy
   expectStored(await storage.saveBeforeUnload(id, emptyDesign("Three"), 3, { editing: "steps of three" }));
   expect(expectStored(await storage.loadEditingState(id))).toBe("steps of three");
   expectStored(await storage.rename(id, "Four"));
-  expect(expectStored(await storage.loadEditingState(id))).toBeNull();
+  expect(expectStored(await storage.loadEditingState(id))).toBe("steps of three");
   expectStored(await storage.save(id, emptyDesign("Five"), 4, { editing: "x".repeat(maxEditingStateLength + 1) }));
   expect(expectStored(await storage.loadEditingState(id))).toBeNull();
   expect(expectStored(await storage.load(id)).design.name).toBe("Five");

@@ -6,12 +6,6 @@ function recordsOf({ nodes, edges, journeys, views }: Change): readonly RecordCh
   return [nodes, edges, journeys, views].flatMap((table) => [...(table?.records ?? [])]);
 }
 
-/** Whether typing has removed records and added no component, as after the first half of a cut and paste. */
-export function isCut(base: Design, design: Design): boolean {
-  const hasRemoved = recordsOf(diffDesigns(base, design)).some(({ after }) => after === undefined);
-  return hasRemoved && [...design.nodes.keys()].every((id) => base.nodes.has(id));
-}
-
 /**
  * Applies a collaborator's change to the design that typing started from. Returns null if the change refers to a record
  * that the typing changed, because the next keystroke would then revert it.

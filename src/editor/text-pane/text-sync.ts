@@ -1,9 +1,7 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
 import { withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
-import { applyChange, diffDesigns, isEmpty } from "#src/core/design/change.ts";
+import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import type { View } from "#src/core/design/views/view.ts";
 import { definedFields, idsOf } from "#src/core/util/collections.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -12,9 +10,10 @@ import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { typedNodesSlice } from "#src/editor/shared/refit-diagram.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import type { TextView } from "#src/io/live-text/text-view.ts";
-import { isCut, rebase } from "./run-base.ts";
+import type { TextEditOptions, TextView } from "#src/io/live-text/text-view.ts";
+import { rebase } from "./run-base.ts";
 import { textChanges } from "./text-changes.ts";
+import { createTextDraft } from "./text-draft.ts";
 import { mapTextView, setTextView } from "./text-view-field.ts";
 
 interface TextSyncOptions {
@@ -40,17 +39,13 @@ interface Batch {
 interface Run {
   readonly id: number;
   readonly base: Design;
-  readonly area: PlacementArea;
-  readonly openView: View | undefined;
+  readonly options: TextEditOptions;
   /** Reverts the other occurrences of a renamed component in the settled text, which leaves only the user's edits. */
   revert: ChangeSet;
-  /** The design before the run's undo step. After a cut, `base` is older. */
-  readonly start: Design;
 }
 
 /** Longer than the gap between most keystrokes, because each update renders the canvas and starts an analysis. */
 const debounceMs = 300;
-const draftKey = "text pane";
 let runCount = 0;
 
 /** Keeps an editor's text and a session's design in step, in both directions. */
@@ -72,7 +67,10 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
   let timer: ReturnType<typeof setTimeout> | undefined;
   let work = Promise.resolve();
 
-  const unsubscribe = session.onChange((change, source, isUndo) => {
+  const draft = createTextDraft(session);
+  let isClosing = false;
+
+  const stopFollowing = session.onChange((change, source, isUndo) => {
     const before = design;
     design = getState().design;
     if (isApplying) {
@@ -81,10 +79,30 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       return;
     }
     const base = run && source === "remote" ? rebase(run.base, before, change) : null;
-    run = run && base && { ...run, base, start: applyChange(run.start, change) };
+    run = run && base && { ...run, base };
     isUndoing ||= isUndo;
     void flush();
   });
+
+  // After a takeover, the other tab's last save can arrive late.
+  const stopAwaitingDraft = session.store.subscribe(({ drafts }, before) => {
+    if (drafts !== before.drafts && draft.isWaiting()) void flush();
+  });
+
+  const stopHandingOver = session.onLosingLock(() => {
+    if (shown !== null) saveDraft();
+    // The other tab continues from the draft, so this one goes back to the design's text.
+    batches.length = 0;
+    settled = editor.state.doc;
+    revertInvalidLines();
+    void flush();
+  });
+
+  function revertInvalidLines(): void {
+    shown = null;
+    run = null;
+    isUndoing = true;
+  }
 
   function schedule(): void {
     clearTimeout(timer);
@@ -106,7 +124,8 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       const [first] = batches;
       if (shown !== design) await showDesign(design);
       else if (first && last && batches.includes(last)) await applyBatch(first);
-      else return saveDraft();
+      else if (!draft.isWaiting()) return saveDraft();
+      else return restoreDraft();
     }
     schedule();
   }
@@ -131,13 +150,11 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const edit = textChanges(old, view.text).map(invalidLines);
     const marks = invalidLines.empty ? view : (await engine.editText(next, edit.apply(settled).toString())).view;
     if (editor.composing || next !== design) return;
-    const isFirst = shown === null && !isUndoing;
     shown = next;
     stored = view.text;
     if (run !== null) run.revert = run.revert.map(edit);
     patch(edit, marks, isUndoing);
     isUndoing = false;
-    if (isFirst) restoreDraft();
   }
 
   function runOf({ runId: id, changes }: Batch): Run {
@@ -148,13 +165,16 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       if (changes.touchesRange(start, to)) run = null;
     });
     if (run?.id === id) return run;
-    // Pasting a line that was just cut restores its components with their IDs, positions, and styles.
-    const base = run?.revert.empty && isCut(run.base, design) ? run.base : getState().design;
-    const { diagram } = getState();
+    const { design: base, diagram } = getState();
     const openView = diagram.shown && withDiagramLayout(design, diagram.shown.view, diagram);
     // The canvas is only narrow while the pane is open, so its shape mustn't decide the layout.
     const area = openView ? {} : definedFields({ center: uiStore(session).get(placementAreaSlice)?.().center });
-    return { id, base, start: design, area, openView, revert: ChangeSet.empty(settled.length) };
+    return {
+      id,
+      base,
+      options: { area, openView, ...session.getTextHistory() },
+      revert: ChangeSet.empty(settled.length),
+    };
   }
 
   async function applyBatch(batch: Batch): Promise<void> {
@@ -162,7 +182,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const current = runOf(batch);
     const text = batch.changes.apply(settled);
     const typed = current.revert.map(batch.changes).apply(text).toString();
-    const { design: edited, view } = await engine.editText(current.base, typed, current.area, false, current.openView);
+    const { design: edited, view } = await engine.editText(current.base, typed, current.options);
     // If nothing could be applied, the design still has its old lines, which might be outdated.
     const wording = sameJson(edited.text, current.base.text)
       ? (await engine.showText(edited)).text
@@ -178,19 +198,21 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     batches.shift();
     settled = text;
     patch(textChanges(text.toString(), view.text), view);
+    // An outdated draft would add this typing a second time.
+    if (draft.exists()) saveDraft();
   }
 
-  /** Saves the text that the design doesn't have, so that it survives a reload. */
   function saveDraft(): void {
-    const text = editor.state.doc.toString();
-    if (text !== stored) session.setDraft(draftKey, { text, over: stored, reason: "" });
-    else if (getState().drafts.has(draftKey)) session.setDraft(draftKey, null);
+    draft.save(editor.state.doc.toString(), stored);
   }
 
   function restoreDraft(): void {
-    const draft = getState().drafts.get(draftKey);
-    if (draft?.over === editor.state.doc.toString() && !editor.state.readOnly)
-      editor.dispatch({ changes: textChanges(draft.over, draft.text) });
+    if (isClosing || editor.state.readOnly) return;
+    const restored = textChanges(settled.toString(), draft.take(stored));
+    const changes = batches.reduce((rest, batch) => rest.map(batch.changes), restored);
+    editor.dispatch({ changes });
+    saveDraft();
+    void flush();
   }
 
   function track(transaction: Transaction): void {
@@ -221,9 +243,9 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
 
   /** An invalid line isn't in the undo history, so if it's all that the last run typed, undo only reverts that line. */
   function undo(): void {
-    const hasStep = run === null ? getState().canUndo : !isEmpty(diffDesigns(run.start, design));
+    const hasStep = run === null ? getState().canUndo : !isEmpty(diffDesigns(run.base, design));
     if (hasStep || settled.toString() === stored) session.undo();
-    else [shown, run, isUndoing] = [null, null, true];
+    else revertInvalidLines();
   }
 
   return {
@@ -232,7 +254,13 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     endRun,
     undo: () => endRun().then(undo).then(flush),
     redo: () => endRun().then(session.redo).then(flush),
-    close: () => flush().then(unsubscribe),
+    async close() {
+      isClosing = true;
+      stopAwaitingDraft();
+      await flush();
+      stopFollowing();
+      stopHandingOver();
+    },
   };
 }
 

@@ -1,9 +1,11 @@
 import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import { itemTables } from "#src/core/design/removed/removed-items.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
 import { fromFacts, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
+import { isPlainRate } from "./explicit-facts.ts";
 import type { NodeMention, Reading } from "./text-view.ts";
 
 type IdLookup = (id: string) => string;
@@ -14,64 +16,103 @@ export function storedIdOf({ text }: Design): IdLookup {
   return (id) => stored.get(id)?.id ?? id;
 }
 
+export interface RemovedCandidates {
+  /** Has only the removed items. */
+  readonly design: Design;
+  /** If true, changing one name to that of a removed item renames, and doesn't restore that item. */
+  readonly prefersRename: boolean;
+}
+
+type KeyOf<Item> = (item: Item) => string;
+
+/** Records pair up if they agree in the first key, and then the remaining ones by the next key. */
+interface MatchKeys<Item> {
+  readonly same: readonly KeyOf<Item>[];
+  /** For the removed items. Defaults to `same`. */
+  readonly returned?: readonly KeyOf<Item>[];
+  readonly renamed?: readonly KeyOf<Item>[];
+}
+
 /**
- * Gives the records of a reading the IDs of their counterparts in a design. The others get unused IDs.
+ * Gives the records of a reading the IDs of their counterparts in a design, or among its removed items. The others get
+ * unused IDs.
  * @param likelyIdOf chooses among components with one name
  * @param followsRenames also uses the likely ID for a component whose name matches none
  */
-export function bindReading(reading: Reading, design: Design, likelyIdOf: IdLookup, followsRenames = false): Reading {
-  const unused = new Set<string>();
-  /** Pairs records that agree in the first key, then the remaining ones by the next key. */
+export function bindReading(
+  reading: Reading,
+  design: Design,
+  likelyIdOf: IdLookup,
+  followsRenames = false,
+  removed?: RemovedCandidates,
+): Reading {
+  const own = reading.design;
+  const reserved = new Set(itemTables.flatMap((table) => [...(removed?.design[table].keys() ?? [])]));
   function match<Item extends { readonly id: string }>(
-    items: Table<Item>,
+    tableOf: (design: Design) => Table<Item>,
     translate: (item: Item) => Partial<Item>,
-    targets: Table<Item>,
-    keys: readonly ((item: Item) => string)[],
+    { same, returned = same, renamed = [] }: MatchKeys<Item>,
   ): IdLookup {
-    const [ids, free] = [new Map<string, string>(), new Map(targets)];
-    for (const keyOf of keys) {
-      const byKey = groupBy(free.values(), keyOf);
-      for (const [id, item] of items) {
-        const target = ids.has(id) ? undefined : byKey.get(keyOf({ ...item, ...translate(item) }))?.shift();
-        if (target && free.delete(target.id)) ids.set(id, target.id);
+    const items = tableOf(own);
+    const ids = new Map<string, string>();
+    function pair(free: Map<string, Item>, keys: readonly KeyOf<Item>[]): void {
+      for (const keyOf of keys) {
+        const byKey = groupBy(free.values(), keyOf);
+        for (const [id, item] of items) {
+          const target = ids.has(id) ? undefined : byKey.get(keyOf({ ...item, ...translate(item) }))?.shift();
+          if (target && free.delete(target.id)) ids.set(id, target.id);
+        }
       }
     }
+    const present = new Map(tableOf(design));
+    pair(present, same);
+    if (removed?.prefersRename && items.size - ids.size === 1) pair(present, renamed);
+    if (removed) pair(new Map(tableOf(removed.design)), returned);
+    pair(present, renamed);
     for (const id of items.keys()) {
       if (ids.has(id)) continue;
-      const next = nextId(design, id, unused);
-      unused.add(next);
+      const next = nextId(design, id, reserved);
+      reserved.add(next);
       ids.set(id, next);
     }
     return (id) => ids.get(id) ?? id;
   }
-  const own = reading.design;
-  const nodes = match<DesignNode>(own.nodes, ({ id }) => ({ id: likelyIdOf(id) }), design.nodes, [
-    (node) => `${node.id} ${nameKeyOf(node)}`,
-    nameKeyOf,
-    ...(followsRenames ? [({ id }: DesignNode) => id] : []),
-  ]);
+  const idAndName: KeyOf<DesignNode> = (node) => `${node.id} ${nameKeyOf(node)}`;
+  const nodes = match<DesignNode>(
+    (each) => each.nodes,
+    ({ id }) => ({ id: likelyIdOf(id) || (removed?.design.nodes.has(id) ? id : "") }),
+    { same: [idAndName, nameKeyOf], renamed: followsRenames ? [({ id }) => id] : [] },
+  );
   const endsOf = ({ source, target }: DesignEdge) => ({ source: nodes(source), target: nodes(target) });
-  const edges = match<DesignEdge>(own.edges, endsOf, design.edges, [
-    ({ source, target, name }) => `${source} ${target} ${name}`,
-    ({ source, target }) => `${source} ${target}`,
-  ]);
-  const journeys = match<Journey>(own.journeys, ({ source }) => ({ source: nodes(source) }), design.journeys, [
-    ({ source, name }) => `${source} ${name}`,
-    nameKeyOf,
-    // A guessed operation can change, and the journey's name with it.
-    ({ source, name, guessed }) => `${source} ${guessed?.["operation"] ?? name}`,
-    ({ source, operation = "read", route }) => `${source} ${operation} ${route === undefined}`,
-  ]);
+  const edges = match<DesignEdge>((each) => each.edges, endsOf, {
+    same: [({ source, target, name }) => `${source} ${target} ${name}`, ({ source, target }) => `${source} ${target}`],
+  });
+  const sourceAndName: KeyOf<Journey> = ({ source, name }) => `${source} ${name}`;
+  const sourceAndOperation: KeyOf<Journey> = ({ source, operation = "read", route }) =>
+    `${source} ${operation} ${route === undefined}`;
+  const journeys = match<Journey>(
+    (each) => each.journeys,
+    ({ source }) => ({ source: nodes(source) }),
+    {
+      same: [
+        sourceAndName,
+        nameKeyOf,
+        // A guessed operation can change, and the journey's name with it.
+        ({ source, name, guessed }) => `${source} ${guessed?.["operation"] ?? name}`,
+      ],
+      // The text doesn't show the name of a journey that's only a rate.
+      returned: [sourceAndName, (each) => (isPlainRate(each) ? sourceAndOperation(each) : nameKeyOf(each))],
+      renamed: [sourceAndOperation],
+    },
+  );
   const contentsOf = ({ members = [], journey }: View) => ({
     members: members.map(nodes),
     ...(journey && { journey: journeys(journey) }),
   });
-  const views = match<View>(own.views, contentsOf, design.views, [
-    ({ name, members }) => `${name} ${members}`,
-    nameKeyOf,
-    // The remaining views were renamed.
-    () => "",
-  ]);
+  const views = match<View>((each) => each.views, contentsOf, {
+    same: [({ name, members }) => `${name} ${members}`, nameKeyOf],
+    renamed: [() => ""],
+  });
 
   const withReferences = <Item extends object>(item: Item): Item =>
     fromFacts(mapReferences(toFacts(item), (table, id) => ({ nodes, journeys })[table](id))) as Item;

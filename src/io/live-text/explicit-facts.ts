@@ -113,7 +113,7 @@ function normalizeCalls(caller: string, calls: RouteEntry["calls"]): RouteEntry 
   };
 }
 
-function isPlainRate(journey: Journey): boolean {
+export function isPlainRate(journey: Journey): boolean {
   return (
     journey.ratePerSecond !== undefined &&
     /^(?:Reads|Writes|)$|: (?:read|write)s$/.test(journey.name ?? "") &&

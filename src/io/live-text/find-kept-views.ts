@@ -6,9 +6,13 @@ import type { ParsedText, ParsedView } from "../text-syntax/parsed-text.ts";
  * Returns the offsets of the blocks that already are a design's views. They must not become groups while a member is
  * half typed, or its line is gone.
  */
-export function findKeptViews({ views = [], viewLikeGroups }: ParsedText, design: Design): readonly number[] {
-  if (viewLikeGroups === undefined || design.views.size === 0) return [];
-  const viewNames = new Set(Array.from(design.views.values(), nameKeyOf));
+export function findKeptViews(
+  { views = [], viewLikeGroups }: ParsedText,
+  design: Design,
+  removed?: Design,
+): readonly number[] {
+  if (viewLikeGroups === undefined) return [];
+  const viewNames = new Set([...design.views.values(), ...(removed?.views.values() ?? [])].map(nameKeyOf));
   const nodeNames = new Set(Array.from(design.nodes.values(), nameKeyOf));
   const isViewName = (block: ParsedView): boolean => viewNames.has(nameKeyOf(block));
   const isGroupName = ({ name }: ParsedView): boolean => nodeNames.has(nameKeyOf({ name: `view ${name}` }));

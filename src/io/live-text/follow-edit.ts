@@ -50,11 +50,18 @@ const mostLike = <Item extends Token>(items: readonly Item[], { text }: Token): 
   maxBy(items, (item) => [...`${text}\n`].findIndex((char, index) => item.text[index] !== char));
 
 /** Reads an edited text. A name that changed to a new one is a rename, and its other occurrences follow. */
-export function readEdit(before: Reading, typed: string, base: Design, removed: RemovedCandidates, renamesOthers: boolean): Reading {
-  const alone = readAlone(typed, base);
-  const namesOf = ({ design }: Reading) => new Set([...design.nodes.values()].map(nameKeyOf));
+export function readEdit(
+  before: Reading,
+  typed: string,
+  base: Design,
+  removed: RemovedCandidates,
+  renamesOthers: boolean,
+): Reading {
+  const alone = readAlone(typed, base, removed.design);
+  const namesOf = ({ design }: Pick<Reading, "design">) => new Set([...design.nodes.values()].map(nameKeyOf));
   const nameIn = ({ design }: Reading, { mention }: Token) => nameKeyOf(design.nodes.get(mention?.node ?? "") ?? {});
-  const [oldNames, names] = [namesOf(before), namesOf(alone)];
+  const oldNames = new Set([...namesOf(before), ...(removed.prefersRename ? [] : namesOf(removed))]);
+  const names = namesOf(alone);
   const likelyIds = new Map<string, string>();
   const newNames = new Map<string, NodeMention>();
   const unchanged: (readonly [string, NodeMention])[] = [];

@@ -109,7 +109,7 @@ describe("a text edit", () => {
     const moved = text.replace("app servers -> stripe", "mailer -> stripe");
     expect(editText(shop, moved).view.text).toBe(moved);
     const file = text.replace("app servers -> stripe", "billing -> stripe");
-    expect(editText(shop, file, {}, true).design.nodes.size).toBe(shop.nodes.size + 1);
+    expect(editText(shop, file, { isLiteral: true }).design.nodes.size).toBe(shop.nodes.size + 1);
   });
 
   it("keeps a renamed client's mix a guess", () => {

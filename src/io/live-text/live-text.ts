@@ -4,7 +4,6 @@ import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { type ItemRef, noRemovedItems } from "#src/core/design/removed/removed-items.ts";
-import { onlyRemoved, restoreItems } from "./restore-items.ts";
 import { definedFields, getOrCreate, idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { checkTextSize } from "../text-syntax/check-text-size.ts";
 import { formatTextError } from "../text-syntax/plan-text.ts";
@@ -14,6 +13,9 @@ import { findHints } from "./find-hints.ts";
 import { findHeldLines, readEdit, renamedNote } from "./follow-edit.ts";
 import { mergeReading } from "./merge-reading.ts";
 import { hasOpenBrace, readText } from "./read-text.ts";
+import { onlyRemoved, restoreItems } from "./restore-items.ts";
+import { restoreRenamed } from "./restore-renamed.ts";
+import { rewindSideEffects } from "./rewind-side-effects.ts";
 import { mergeViews, viewPatches } from "./sync-views.ts";
 import { applyPatches, lineAt, type Patch } from "./text-patches.ts";
 import type { Reading, TextEdit, TextEditOptions, TextView } from "./text-view.ts";
@@ -29,7 +31,7 @@ export function showText(design: Design): TextView {
 
 /** Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems. */
 export function editText(base: Design, typed: string, options: TextEditOptions = {}): TextEdit {
-  const { area = {}, isLiteral = false, openView, removed = noRemovedItems } = options;
+  const { area = {}, isLiteral = false, openView, removed = noRemovedItems, recentEdits = [] } = options;
   const refuse = (text: string, offset = 0): TextEdit => ({
     design: base,
     view: { text: typed, items: [], hints: [], problems: [{ at: lineAt(typed, offset), text }] },
@@ -39,16 +41,14 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
   const lines = typed.split("\n");
   const before = readingOf(base);
   const unchanged = (): TextEdit => ({ design: base, view: toView(readText(typed, base), base) });
-  const candidates = { design: onlyRemoved(base, removed), prefersRename: !isLiteral };
+  const prefersRename = !isLiteral && editsOneLine(before.text.split("\n"), lines);
+  const candidates = { design: onlyRemoved(base, removed), prefersRename };
   const read = (text: string, renamesOthers = !isLiteral): Reading =>
     readEdit(before, text, base, candidates, renamesOthers);
   const whole = read(typed);
   if (!whole.isReadable || hasOpenBrace(whole)) return unchanged();
   const held = findHeldLines(before, whole.text === typed ? whole : read(typed, false));
-  const after =
-    held.size === 0
-      ? whole
-      : read(lines.map((line, index) => held.get(index) ?? line).join("\n"));
+  const after = held.size === 0 ? whole : read(lines.map((line, index) => held.get(index) ?? line).join("\n"));
   if (after.text === before.text) return unchanged();
   const restored = restoreItems(base, removed, after.design);
   const returned = removed.items.filter(({ table, id }) => restored[table].has(id) && !base[table].has(id));
@@ -58,7 +58,11 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
   const locked = [...base.nodes.values()].find((node) => node.locked && !merged.value.nodes.has(node.id));
   if (locked) return refuse(`${recordName(locked)} is locked. Unlock it, or undo its removal.`);
 
-  const edited = pruneViews({ ...merged.value, views: mergeViews(restored, before, after, openView) });
+  // An export's block states its guesses and details, so they don't come from its history.
+  const isSketch = after.parsed.declarations === undefined;
+  const rewound = isSketch ? rewindSideEffects(base, merged.value, recentEdits) : merged.value;
+  const complete = isLiteral && isSketch ? restoreRenamed(restored, rewound, removed.renamed ?? []) : rewound;
+  const edited = pruneViews({ ...complete, views: mergeViews(restored, before, after, openView) });
   const patches = isLiteral ? [] : viewPatches(compareText(after, edited));
   const stored = applyPatches(after.text, patches).split("\n");
   const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);
@@ -73,6 +77,10 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
   }));
   const view = toView(readPatched(after, [...invalidLines, ...patches], design), design);
   return { design, view: withRestoredNote(view, returned) };
+}
+
+function editsOneLine(before: readonly string[], after: readonly string[]): boolean {
+  return before.length === after.length && after.filter((line, index) => line !== before[index]).length === 1;
 }
 
 /** The author might mean a new component, and should know that it has the old one's details before sharing it. */

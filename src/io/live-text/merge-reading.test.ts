@@ -18,7 +18,7 @@ it("keeps a type through a rename and a later edit, without writing it", () => {
 });
 
 it("reads a watched file, or a text with several new names, without the former types", () => {
-  const file = editText(typed(ledger), "users 100/s -> api -> books", {}, true).design;
+  const file = editText(typed(ledger), "users 100/s -> api -> books", { isLiteral: true }).design;
   for (const { nodes } of [file, typed("fans 100/s -> shop -> books", typed(ledger))])
     expect([...nodes.values()].at(-1)?.kind).toBe("service");
 });

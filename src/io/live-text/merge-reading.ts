@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/core/appearance/with-layout.ts";
-import { applyChange, diffDesigns } from "#src/core/design/change.ts";
+import { applyChange, diffDesigns, type TableChange } from "#src/core/design/change.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -13,6 +13,7 @@ import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
+import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -23,18 +24,26 @@ import { moveIntoGroups } from "../text-syntax/move-into-groups.ts";
 import { withFormerKind } from "../text-syntax/plan-node.ts";
 import { positionNewNodes } from "../text-syntax/plan-text.ts";
 import { onlyIn } from "./compare-text.ts";
+import { findDisplaced, rejoinGroups } from "./restore-items.ts";
+import { withReturnedRecords } from "./returned-records.ts";
 
 interface MergeArgs {
   /** The text's records before and after the edit, with the IDs of the design. */
   readonly before: Design;
   readonly after: Design;
+  /** The design with the removed items that the text names again. */
+  readonly restored: Design;
+  readonly returned: readonly ItemRef[];
   readonly area: PlacementArea;
   /** True for a file, which must read the same without its history. */
   readonly isLiteral: boolean;
 }
 
 /** Applies only what changed between two readings, so everything that the text doesn't show stays as it is. */
-export const mergeReading: Command<MergeArgs> = (base, { before, after, area, isLiteral }) => {
+export const mergeReading: Command<MergeArgs> = (original, args) => {
+  const { after, returned, area, isLiteral } = args;
+  const base = rejoinGroups(args.restored, after);
+  const before = withReturnedRecords(args.before, base, after, returned);
   const { requirements, prices, nodes, edges, journeys } = diffDesigns(before, after);
   const ids = (["nodes", "edges"] as const).flatMap((table) =>
     onlyIn(before, after, table).filter((id) => base[table].has(id)),
@@ -71,19 +80,28 @@ export const mergeReading: Command<MergeArgs> = (base, { before, after, area, is
     draft.nodes.set(id, omit(group, "position"));
     added.add(id);
   }
-  if (outgrowsLayout(pruned.value, added.size)) {
+  // A file's lines come and go with Git branches, and the old layout must still be there afterward.
+  const canRearrange = !isLiteral || pruned.value.nodes.size === 0;
+  if (canRearrange && outgrowsLayout(pruned.value, added.size)) {
     for (const [id, item] of draft.nodes) draft.nodes.set(id, omit(item, "position"));
     for (const entry of withLayout(draft.design).nodes) draft.nodes.set(...entry);
-  } else positionNewNodes(draft, moveIntoGroups(draft, added), area);
+  } else {
+    const returnedNodes = returned.filter(({ table }) => table === "nodes");
+    const displaced = findDisplaced(pruned.value, returnedNodes);
+    for (const item of lookUpAll(draft.nodes, displaced)) draft.nodes.set(item.id, omit(item, "position"));
+    positionNewNodes(draft, new Set([...moveIntoGroups(draft, added), ...displaced]), area);
+  }
 
   const inTextOrder = <Item extends { readonly id: string }>(table: Table<Item>, order: Table<Item>) =>
     indexById(lookUpAll(table, [...order.keys(), ...table.keys()]));
+  // A line can return at another place in the text.
+  const isReordered = (change?: TableChange<object>): boolean => change?.order !== undefined || returned.length > 0;
   const merged = clearBrokenLinks({
     ...draft.design,
-    ...(edges?.order && { edges: inTextOrder(draft.edges, after.edges) }),
-    ...(journeys?.order && { journeys: inTextOrder(draft.journeys, after.journeys) }),
+    ...(isReordered(edges) && { edges: inTextOrder(draft.edges, after.edges) }),
+    ...(isReordered(journeys) && { journeys: inTextOrder(draft.journeys, after.journeys) }),
   });
-  const design = updateGuesses(base, merged);
+  const design = updateGuesses(original, merged);
   const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
   return checked.ok ? succeed(design) : checked;
 };

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { diagramHeader } from "../formats/mermaid/detect.ts";
 import { openText, routeEdit, withGuesses } from "../text-syntax/open-text.ts";
 import { journeysNamed } from "../text-syntax/parse-journey-header.ts";
 import { missingBrace, parseStatements } from "../text-syntax/parse-statements.ts";
@@ -29,10 +30,11 @@ export function readText(text: string, design: Design): Reading {
 /**
  * Reads a text as a file would be read, except that notes are only comments, and a line with an error is skipped.
  * @param owner the design whose views stay views, even if they list a component that no line has
+ * @param removed has the views that the owner had before, which also stay views
  */
-export function readAlone(text: string, owner?: Design): Reading {
+export function readAlone(text: string, owner?: Design, removed?: Design): Reading {
   const reading = readCached(text, []);
-  const keptViews = owner === undefined ? [] : findKeptViews(reading.parsed, owner);
+  const keptViews = owner === undefined ? [] : findKeptViews(reading.parsed, owner, removed);
   return keptViews.length === 0 ? reading : readCached(text, keptViews);
 }
 
@@ -96,9 +98,14 @@ function readWithout(text: string, errors: readonly ParseWarning[], keptViews: r
   };
 }
 
+/** Matches a shape, as in "A[API]" and "B((API))", a label before a name, as in "|reads| db", and a subgraph. */
+const mermaidSyntax = /^[\p{L}\d_-]+(?:\[|\([([])|^\|[^|]+\|\s*\S|^subgraph \S+ ?\[/u;
+const mermaidAdvice = "This looks like Mermaid. Paste the whole chart to convert it, or write “Browser -> API”.";
+
 /** The parser accepts half an arrow, or an open quote or parenthesis, as part of a name. */
 function findUnfinished(text: string, { span }: NodeMention): readonly ParseWarning[] {
   const unquoted = sliceOf(text, span).replace(/"(?:[^"\\]|\\.?)*"/g, "_");
+  if (mermaidSyntax.test(unquoted) || diagramHeader.test(unquoted)) return [{ at: span, text: mermaidAdvice }];
   if (/(?:^|\s)[-~=.<>](?:\s|$)/.test(unquoted.replace(/p[\d.]+ <|\(.*/g, "")))
     return [{ at: span, text: "Finish the arrow, as in “a -> b”, or put the name in quotes." }];
   return /^"|\([^()]*$/.test(unquoted) ? [{ at: span, text: "Add the closing quote or parenthesis." }] : [];

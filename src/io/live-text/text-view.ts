@@ -1,5 +1,9 @@
+import type { Change } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
+import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning, TextRange } from "../text-syntax/parsed-text.ts";
 
 /** One occurrence of a component's name. `span` also covers its values. */
@@ -48,6 +52,21 @@ export interface TextView {
   readonly items: readonly { readonly at: TextRange; readonly table: "nodes" | "edges"; readonly id: string }[];
   readonly problems: readonly ParseWarning[];
   readonly hints: readonly TextHint[];
+}
+
+/** Lets a line that returns get back what the text doesn't show. */
+export interface TextHistory {
+  readonly removed?: RemovedItems;
+  /** The latest comes first. */
+  readonly recentEdits?: readonly Change[];
+}
+
+export interface TextEditOptions extends TextHistory {
+  readonly area?: PlacementArea;
+  /** True for a file: a changed name doesn't rename its other occurrences. */
+  readonly isLiteral?: boolean;
+  /** The view that new components join. */
+  readonly openView?: View | undefined;
 }
 
 export interface TextEdit {

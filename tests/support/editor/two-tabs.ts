@@ -19,6 +19,7 @@ export interface Step {
 }
 
 export interface BrowserOptions {
+  readonly kinds?: typeof testKinds;
   /** The number of writes that can fail. */
   readonly failures?: number;
   /** Events that get their own step, instead of following their cause immediately. */
@@ -47,9 +48,9 @@ const never = new Promise<never>(() => {});
  * Opens one design in tabs A and B, with the real session, writer lock, recovery notes, and database. No timer fires
  * and no write commits until the caller runs its step. Call `vi.unstubAllGlobals` afterward.
  */
-export async function openTwoTabs({ failures = 0, delays = [] }: BrowserOptions) {
+export async function openTwoTabs({ failures = 0, delays = [], kinds = testKinds }: BrowserOptions) {
   vi.unstubAllGlobals();
-  const { storage: database, connection } = openTestStorage(testKinds, new IDBFactory(), IDBKeyRange);
+  const { storage: database, connection } = openTestStorage(kinds, new IDBFactory(), IDBKeyRange);
   const design = designWith();
   const { id } = expectStored(await database.create(design));
   const pending = new Set<Step>();
@@ -88,7 +89,7 @@ export async function openTwoTabs({ failures = 0, delays = [] }: BrowserOptions)
         setItem: (key, value) => void localItems.set(key, value),
         removeItem: (key) => void localItems.delete(key),
       },
-      kinds: testKinds,
+      kinds,
       readImages,
       onRecovered: () => {},
       onUnsavedDesigns: () => {},
@@ -126,6 +127,7 @@ export async function openTwoTabs({ failures = 0, delays = [] }: BrowserOptions)
       save: (...args) => write("save", () => database.save(...args)),
       saveBeforeUnload: (...args) => write("unload write", () => database.saveBeforeUnload(...args)),
       create: (...args) => write("copy", () => database.create(...args)),
+      loadEditingState: (designId) => track(database.loadEditingState(designId)),
       loadSnapshot: (...args) => track(database.loadSnapshot(...args)),
       async load(designId) {
         const loaded = await track(database.load(designId));

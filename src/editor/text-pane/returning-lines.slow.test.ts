@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { diffDesigns } from "#src/core/design/change.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { indexById, mapValues } from "#src/core/util/collections.ts";
+import { seededRandom } from "#src/core/util/random.ts";
+import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { templates } from "#src/io/templates/templates.ts";
+import { openTextDocument } from "#tests/support/editor/text-document.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize, range, sampleOf } from "#tests/support/sample-size.ts";
+
+/** Gives every item something that the text doesn't show. */
+function decorate(design: Design): Design {
+  const parents = new Set([...design.nodes.values()].map(({ parent }) => parent));
+  const cards = [...design.nodes.keys()].filter((id) => !parents.has(id));
+  const measurements = [{ ratePerSecond: 100, p50Ms: 12 }];
+  const note = (id: string) => ({
+    id: `n-${id}`,
+    type: "note" as const,
+    pinnedTo: id,
+    position: { x: 8, y: 90 },
+    text: id,
+  });
+  const down = (target: string) => ({ type: "down" as const, target });
+  const members = cards.slice(0, 5);
+  return {
+    ...design,
+    nodes: mapValues(design.nodes, (node) => ({ ...node, highlight: "teal", description: `About ${node.id}` })),
+    edges: mapValues(design.edges, (edge) => ({ ...edge, color: "red" })),
+    journeys: mapValues(design.journeys, (journey) => ({ ...journey, measurements })),
+    annotations: indexById(cards.map(note)),
+    entities: indexById(cards.map((id) => ({ id: `e-${id}`, store: id }))),
+    scenarios: indexById([
+      ...cards.map((id) => ({ id: `q-${id}`, effects: [down(id)] })),
+      { id: "q-all", name: "All down", effects: cards.map(down) },
+      ...[...design.journeys.keys()].map((journey) => ({
+        id: `spike-${journey}`,
+        effects: [{ type: "traffic" as const, journey, amount: 3 }],
+      })),
+    ]),
+    views: indexById([
+      {
+        id: "front",
+        name: "Front",
+        members,
+        nodes: members.map((id, index) => ({ id, position: { x: 300 * index, y: 7 } })),
+        annotations: members.map((id) => ({ ...note(id), id: `v-${id}` })),
+      },
+    ]),
+  };
+}
+
+const sketches = [...sampleOf(realisticDesigns, 3), ...generatedDesigns(bySize({ small: 2, full: 20 }))];
+const cases = [
+  ...sketches.map(({ id, fileName, text, open }) => ({
+    id,
+    open: async () => (fileName.endsWith(".json") ? open() : editText(emptyDesign("Sketch"), text).design),
+  })),
+  ...sampleOf(templates, 15).map(({ id }) => ({ id, open: () => templateDesign(id) })),
+];
+
+test.each(cases)("removing lines of $id and restoring them later restores the design", async ({ id, open }) => {
+  const design = decorate(withLayout(await open()));
+  for (const seed of range(bySize({ small: 2, full: 4 }))) {
+    const random = seededRandom(seed * 100 + id.length);
+    const document = openTextDocument(design, { isLiteral: seed % 2 === 0 });
+    const original = document.design();
+    const lines = showText(original).text.split("\n");
+    const someLines = () => {
+      const share = 1 + random.below(9);
+      // A brace without its partner would make the text invalid, and then nothing is removed.
+      return lines.filter((line) => line.includes("{") !== line.includes("}") || random.below(10) < share);
+    };
+    const first = someLines();
+    document.setText(first.join("\n"));
+    document.rename("Edited");
+    document.setText([...first, "", "zebra -> yak"].join("\n"));
+    await document.reload();
+    document.setText(someLines().join("\n"));
+    if (seed % 3 === 0) document.setText("");
+    document.setText(lines.join("\n"));
+
+    const { text: _, ...difference } = diffDesigns({ ...original, name: "Edited" }, document.design());
+    expect(difference, `seed ${seed}`).toEqual({});
+    await document.close();
+  }
+});
