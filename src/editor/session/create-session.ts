@@ -230,6 +230,7 @@ export function createSession(options: SessionOptions): Session {
     getState,
     getDesign: () => getState().design,
     getDiagram: () => getState().diagram,
+    currentWording: options.currentWording,
     openView,
     run,
     runOrNotify,

@@ -5,6 +5,7 @@ import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/co
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
+import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
@@ -190,6 +191,8 @@ export interface Session {
   /** Returns the current design without subscribing to it. */
   getDesign(): Design;
   getDiagram(): Design;
+  /** Gets the wording for `outgoingDesign` from a worker. Rejects if the worker stops. */
+  readonly currentWording: (design: Design) => Promise<StoredText>;
   /** Opens a view, which doesn't have to be saved, or else the main diagram. */
   openView(view?: View): void;
   /**
