@@ -102,7 +102,7 @@ export const mergeReading: Command<MergeArgs> = (original, args) => {
     ...(isReordered(edges) && { edges: inTextOrder(draft.edges, after.edges) }),
     ...(isReordered(journeys) && { journeys: inTextOrder(draft.journeys, after.journeys) }),
   });
-  const design = updateGuesses(original, merged);
+  const design = updateGuesses(original, removeOutdatedTitles(base, merged));
   const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
   return checked.ok ? succeed(design) : checked;
 };
