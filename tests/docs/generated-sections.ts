@@ -1,8 +1,14 @@
 import { readDesign } from "#src/api/api.ts";
 import { createProgram } from "#src/cli/program.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { formats } from "#src/io/formats/formats.ts";
 import { jsonSchema } from "#src/io/schema/json-schema.ts";
 import { linkLimits } from "#src/io/share-link/link.ts";
+import { callPhrases } from "#src/io/text-syntax/phrases/call-phrases.ts";
+import { journeyPhrases } from "#src/io/text-syntax/phrases/journey-phrases.ts";
+import { exampleOf } from "#src/io/text-syntax/phrases/text-phrase.ts";
+import { componentPhrases } from "#src/io/text-syntax/read-amounts.ts";
+import type { PhraseWording } from "#src/io/text-syntax/read-suffixes.ts";
 import { formatAnalysisResponse } from "#src/mcp/format-responses.ts";
 import { inputs } from "#src/mcp/inputs.ts";
 import { loadDesignArgument } from "#src/mcp/load-design.ts";
@@ -69,9 +75,19 @@ const linkDestinations: Readonly<Record<keyof typeof linkLimits, string>> = {
   documents: "Documents",
 };
 
+function formatPhrases(phrases: readonly PhraseWording[]): string {
+  const byMeaning = groupBy(phrases, ({ meaning }) => meaning);
+  const rows = [...byMeaning].map(([meaning, same]) => [same.map(exampleOf).map(inlineCode).join(", "), meaning]);
+  return formatTable(["Text", "Meaning"], rows);
+}
+
 /** Generates each section of `docs/`, by the name in its `<!-- from: NAME -->` marker. */
 export const generatedSections: Readonly<Record<string, () => string>> = {
   "file-keys": () => formatKeyTables(listKeys(jsonSchema())),
+  "call-phrases": () => formatPhrases(callPhrases),
+  "journey-phrases": () => formatPhrases(journeyPhrases),
+  "component-phrases": () =>
+    formatPhrases(componentPhrases.filter(({ key }) => callPhrases.every((call) => call.key !== key))),
   kinds: formatComponentTypes,
   commands: () => formatCommandReference(createProgram()),
   functions: () => formatApiTypes(["types.ts"], "/**"),

@@ -61,8 +61,10 @@ export function guessFromLabels({ edges }: Sketch): void {
 const batchSize = new RegExp(
   String.raw`\b(?:batch(?:es|ed)?|bulk)(?: of| size)?\s*[:=x×]?\s*(${digits}k?)\b(?![.,]\d|\s*(?:[mkg]i?b|m?s|sec|min|h)\b)`,
 );
+/** A last word such as "roughly". A unit of time would make the number a rate. */
+const remark = "(?: (?!m?s$|sec|min|hr?s?$|hour|da[iy]|night|week|month|year)[a-z]+)?";
 const oneInMany = new RegExp(
-  String.raw`(?:^|sample )(?:1 (?:in|out of) |1\/)(${digits}k?)(?: \p{L}+(?<! m|sec|second|minute|min|hour|day)s)?$`,
+  String.raw`(?:^|sample )(?:1 (?:in|out of) |1\/)(${digits}k?)(?: \p{L}+(?<! m|sec|second|minute|min|hour|day)s)?${remark}$`,
   "u",
 );
 const factor = new RegExp(String.raw`(?<![\p{L}\d])(?:[x×]\s?(${decimal})|(${decimal})[x×])(?![\p{L}\d]|[.,]\d)`, "u");
@@ -71,7 +73,7 @@ const itemsPerRequest = new RegExp(
   String.raw`(${decimal}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)`,
   "u",
 );
-const callCount = new RegExp(`^(${decimal}) (?:queries|calls|lookups|reads|writes)$`);
+const callCount = new RegExp(`^(${decimal}) (?:queries|calls|lookups|reads|writes)${remark}$`);
 
 /** A larger number in a label is more likely a total or an ID. */
 const maxCalls = 9999;

@@ -1,4 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { payloadSuffixes } from "../facts/fact-phrases.ts";
@@ -47,6 +48,13 @@ export const otherMeasure =
 /** Unlike "optional" or "idempotency key", these phrases don't describe the word after them. */
 const startsWithPreposition = /^(?:on|in|as)\s/i;
 
+const outcome = /^(?:fail|error|time-?out|conflict|success|complet|commit)/i;
+
+/** Before another word, a size this large is more likely stored data, as in "2 TB table". */
+function isDataSize(option: object): boolean {
+  return "payloadBytes" in option && Number(option.payloadBytes) >= 1e9;
+}
+
 const sizedBatch = /batch(?=(?: size|(?:es)? of)? \d)/gi;
 
 /** Returns true if a phrase that parses as an option also means that option at this position in a label. */
@@ -64,11 +72,12 @@ function isOption(option: object, phrase: string, before: string, after: string)
   if (Object.values(option).some((value) => typeof value === "number")) {
     // "batches of 100 rows" reads better whole, and inference finds its size.
     const countsNoun = /^batch(?:es)? of/i.test(phrase) && /^\p{L}+s\b/u.test(after);
-    return !countsNoun && !startsWithUnit(after) && !/^(?:of|per|every)\b/i.test(after);
+    return !countsNoun && !isDataSize(option) && !startsWithUnit(after) && !/^(?:of|per|every|to|from)\b/i.test(after);
   }
-  const isLeading = before === "" ? startsWithPreposition.test(phrase) : parseCallOptions(before) !== null;
-  // In "on read replica", the phrase runs into a name.
-  return isLeading && recognizeName(after).kind === null;
+  const followsOption = readSuffixes(before, callOptionSuffixes).values.length > 0;
+  const isAmongOptions = before === "" ? startsWithPreposition.test(phrase) : followsOption;
+  // In "on read replica" and "on write failure", the phrase runs into a noun.
+  return isAmongOptions && recognizeName(after).kind === null && !outcome.test(after);
 }
 
 interface SplitLabel {
@@ -90,7 +99,7 @@ function extractFromParentheses(text: string, typed: CallOptions | null): SplitL
   const whole = addOptions(inner, typed);
   if (whole !== null) return { label: outer, flow: whole };
   const { label, flow } = extractOptions(inner, typed);
-  if (flow === typed || otherMeasure.test(outer)) return { label: text, flow: typed };
+  if (flow === typed || !inner.endsWith(label) || otherMeasure.test(outer)) return { label: text, flow: typed };
   return { label: `${outer} (${label.replace(/^, ?/, "")})`.trim(), flow };
 }
 
@@ -130,6 +139,7 @@ export function extractOptions(text: string, typed: CallOptions | null): SplitLa
  * next component, as "stripe timeout 2s", "async worker", and "3x resizer" can, or a value of the last one.
  */
 export function splitLeadingOptions(text: string): { readonly options: string; readonly unknown: string } | null {
+  if (text.length > limits.labelLength) return null;
   const end = wordEnds(text).find((each) => parseCallOptions(text.slice(0, each)) !== null);
   if (end === undefined) return null;
   const head = text.slice(0, end);
@@ -140,5 +150,5 @@ export function splitLeadingOptions(text: string): { readonly options: string; r
   if (startsWithUnit(tail) || tail.includes(": ") || readAmounts(text, true).rest === 0) return null;
   const { label, flow } = extractOptions(tail, parseCallOptions(head));
   const isName = !/^(?:of|per|for)\s/i.test(label) && recognizeName(label).kind !== null;
-  return isName || flow === null ? null : { options: flow.text, unknown: label };
+  return isName || flow === null || isDataSize(flow.settings) ? null : { options: flow.text, unknown: label };
 }

@@ -12,7 +12,7 @@ interface HeaderValues {
 
 function rateOf({ amounts, fact }: HeaderItem): ParsedRate | undefined {
   const [path, perSecond] = fact ?? [];
-  const isRate = path === "ratePerSecond" && typeof perSecond === "number";
+  const isRate = path === "ratePerSecond" && typeof perSecond === "number" && perSecond >= 0;
   return isRate ? { operation: "read", perSecond, isTotal: true } : amounts?.rates?.[0];
 }
 
@@ -42,10 +42,14 @@ function warnAboutUnknown(text: string, at: TextRange): ParseWarning {
   return warning.losesRate ? { ...warning, text: `${warning.text} Write one rate, as in “writes 60/s”.` } : warning;
 }
 
-/** Removes a fact that the planner needs before the journey exists. Any other type of value stays, to be rejected. */
-function takeNumber(facts: Map<string, JsonValue>, path: string): number | undefined {
+/** Removes a fact that the planner needs before the journey exists. An invalid value stays, to be rejected. */
+function takeNumber(
+  facts: Map<string, JsonValue>,
+  path: string,
+  isValid: (value: number) => boolean,
+): number | undefined {
   const value = facts.get(path);
-  return typeof value === "number" && facts.delete(path) ? value : undefined;
+  return typeof value === "number" && isValid(value) && facts.delete(path) ? value : undefined;
 }
 
 /** Combines a header's items, and warns about those that have no effect. */
@@ -74,8 +78,8 @@ export function toHeaderValues(items: readonly HeaderItem[], at: TextRange): Hea
   const operation = isStatedInRate ? rateOperation : (facts.get("operation") ?? rateOperation);
   unknown.push(...items.filter(({ fact }) => fact?.[0] === "operation" && fact[1] !== operation));
   facts.delete("operation");
-  const users = takeNumber(facts, "users");
-  const thinkTimeMs = takeNumber(facts, "thinkTimeMs");
+  const users = takeNumber(facts, "users", (count) => Number.isInteger(count) && count > 0);
+  const thinkTimeMs = takeNumber(facts, "thinkTimeMs", (ms) => ms >= 0);
   const loadWarnings = joinAdjacent(items, otherLoads).map((text) =>
     markLostRate({ at, text: `A journey takes one rate or number of users, so “${text}” is ignored.` }, text),
   );

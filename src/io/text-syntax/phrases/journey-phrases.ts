@@ -7,15 +7,14 @@ import { fixedPhrase, type TextPhrase } from "./text-phrase.ts";
 
 /** Defines "priority: high", which can also be written "high priority". */
 function choicePhrase(key: string, value: string, meaning: string, ...otherSpellings: readonly string[]): TextPhrase {
-  const words = value.replaceAll("-", "[ -]");
-  const pattern = [`${words}[ -]${key}`, `${key}(?: ?[:=] ?| )${words}`, ...otherSpellings].join("|");
+  const pattern = [`${value}[ -]${key}`, `${key}(?: ?[:=] ?| )${value}`, ...otherSpellings].join("|");
   return fixedPhrase(`${key}: ${value}`, key, value, meaning, pattern);
 }
 
 /** The phrases of a journey's header, besides the rate and SLOs that a client also takes. Each key is a journey's field. */
 export const journeyPhrases: readonly TextPhrase[] = [
   fixedPhrase("reads", "operation", "read", "The requests are reads", "reads?(?:[ -]only)?"),
-  fixedPhrase("writes", "operation", "write", "The requests are writes", "(?<!your )writes?(?:[ -]only)?"),
+  fixedPhrase("writes", "operation", "write", "The requests are writes", "writes?(?:[ -]only)?"),
   {
     text: "# users",
     sample: "200",
@@ -39,7 +38,7 @@ export const journeyPhrases: readonly TextPhrase[] = [
     }),
   },
   choicePhrase("consistency", "strong", "Reads must see the latest write", "strongly consistent"),
-  choicePhrase("consistency", "read-your-writes", "Users must see their own writes", "read[ -]your[ -]writes"),
+  choicePhrase("consistency", "read-your-writes", "Users must see their own writes", "read-your-writes"),
   choicePhrase("consistency", "eventual", "Reads can be stale", "eventually consistent"),
   ...priorities.map((priority) => choicePhrase("priority", priority, "Rank under priority scheduling")),
 ];

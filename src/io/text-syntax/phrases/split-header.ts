@@ -55,9 +55,14 @@ const itemSuffixes: readonly Suffix<HeaderItem>[] = [
 /** A JSON value can be longer than any phrase, and can contain commas. */
 const jsonField = /(?<=^|[\s,])((?:[a-z]{1,30} ){0,3}[a-z]{1,30}: (?:\{[^{}]{0,8000}\}|\[[^[\]]{0,8000}\]))/i;
 
+/** Keeps parsing linear. Only JSON makes a header longer. */
+const maxWordsLength = 1000;
+
 function readWords(text: string): readonly HeaderItem[] {
+  if (text.length > maxWordsLength) return [{ text }];
   const reversed: HeaderItem[] = [];
-  let head = text.replace(/[()]|(?<!\d),|,(?!\d)/g, ", ");
+  // Without hyphens, "writes" would belong to a rate that follows.
+  let head = text.replace(/read your writes/gi, "read-your-writes").replace(/[()]|(?<!\d),|,(?!\d)/g, ", ");
   while (true) {
     head = head.slice(0, head.split("").findLastIndex((char) => /[^\s,]/.test(char)) + 1);
     if (head === "") return reversed.reverse();
@@ -111,7 +116,7 @@ const numberSuffixes: readonly Suffix<HeaderItem>[] = [...phraseSuffixes, ...amo
 
 /** Returns the offset of the last run of amounts that has a load, or null if there's none. */
 function findLoad(text: string): number | null {
-  const spaced = text.replace(/[()]/g, " ");
+  const spaced = text.slice(0, maxWordsLength).replace(/[()]/g, " ");
   for (const { index } of [...spaced.matchAll(/[^\s,](?=,?\s|,?$)/g)].reverse()) {
     const { values, rest } = readSuffixes(spaced.slice(0, index + 1), numberSuffixes);
     if (values.some(isLoad)) return rest + Number(text.charAt(rest) === ")");
@@ -126,7 +131,8 @@ export function splitHeader(text: string): { readonly name: string; readonly ite
   for (const { index } of [...text.matchAll(/:/g)].slice(0, maxColonsInName)) {
     const name = text.slice(0, index);
     const items = readHeaderItems(text.slice(index + 1));
-    if (startsValues(items) && (items.some(isLoad) || findLoad(name) === null)) return { name, items };
+    // A name in quotes precedes the text, and ends at the colon.
+    if ((index === 0 || startsValues(items)) && (items.some(isLoad) || findLoad(name) === null)) return { name, items };
   }
   const end = findLoad(text) ?? readSuffixes(text, numberSuffixes).rest;
   return { name: text.slice(0, end).replace(/:$/, ""), items: readHeaderItems(text.slice(end)) };

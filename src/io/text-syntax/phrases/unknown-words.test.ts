@@ -32,6 +32,9 @@ describe("a connection", () => {
     ["charge (timeout 2s hard)", { timeoutMs: 2000 }, "charge (hard)"],
     ['"charge" x3 roughly', { calls: 3 }, "charge roughly"],
     ['"x3 roughly"', {}, "x3 roughly"],
+    ["scan x5 in parallel ideally", { calls: 5, concurrentCalls: 5 }, "scan ideally"],
+    ["on write failure", {}, "on write failure"],
+    ["select (top 10%)", {}, "select (top 10%)"],
     ["optional fields", {}, "optional fields"],
     ["on read replica", {}, "on read replica"],
     ["idempotency key check", {}, "idempotency key check"],
@@ -47,6 +50,15 @@ describe("a connection", () => {
   ])("warns only about the unknown words in %j", (options, settings, words) => {
     const warnings = [expect.stringContaining(`“${words}” isn't`)];
     expect(readCall(options)).toMatchObject({ nodeCount: 2, settings, warnings });
+  });
+
+  test.each([
+    ["3 queries roughly", 3],
+    ["1 in 100 sampled", 0.01],
+    ["1 in 10 minutes", undefined],
+  ])("guesses the calls of the label %j", (label, calls) => {
+    const [edge] = applyTextSyntax(`api -> db: ${label}`).design.edges.values();
+    expect(edge?.settings?.["calls"]).toBe(calls);
   });
 
   test.each(["stripe timeout 2s", "async resizer", "3x resizer", "2% alerts queue", "16 GB redis", "x86 builder"])(
@@ -73,7 +85,7 @@ describe.each(["Buy: #", "Buy: from app, #", "Buy: #, from app"])("the header %j
   test.each([
     ["reads 60/s strong consistency", { consistency: "strong", ratePerSecond: 60 }],
     ["reads 60/s consistency: read-your-writes p99 < 1s", { consistency: "read-your-writes", operation: "read" }],
-    ["read your writes, 60/s, reads", { consistency: "read-your-writes", operation: "read" }],
+    ["read your writes 60/s, reads", { consistency: "read-your-writes", operation: "read" }],
     ["priority: high, writes, 60/s", { priority: "high", operation: "write", ratePerSecond: 60 }],
     ["operation: write, rate: 60/s, availability: 99.9%", { ratePerSecond: 60, availabilityTarget: 0.999 }],
     ["reads, users: 200, think time: 5 s", { users: 200, thinkTimeMs: 5000 }],
@@ -126,6 +138,15 @@ test.each(["Feed: read posts", "Sale: 50% off", "Trip: from home", "Orders high 
       expect(readJourney(name + rate).journey).toMatchObject({ name, ratePerSecond: 5 });
   },
 );
+
+test.each(["#", "//"])("doesn't read a header's values from a comment after %s", (mark) => {
+  const before = applyTextSyntax("journey Buy: reads 5/s { app -> api }").design;
+  const { design, warnings } = applyTextSyntax(`journey Buy: 9/s, strong consistency ${mark} or 7/s`, {
+    design: before,
+  });
+  expect([...design.journeys.values()]).toMatchObject([{ ratePerSecond: 9, consistency: "strong" }]);
+  expect(warnings).toEqual([]);
+});
 
 describe("an unknown word after an amount", () => {
   const word = fc.oneof(fc.constantFrom("roughly", "sustained", "hard", "tops"), fc.stringMatching(/^zq[a-z]{1,8}$/));
