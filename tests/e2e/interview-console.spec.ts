@@ -1,4 +1,5 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
+import { databaseName } from "#src/editor/storage/database-name.ts";
 import { startRelay } from "../support/relays.ts";
 import { expectAccessible } from "./support/accessibility.ts";
 import { captureDownload, componentNode, utilization } from "./support/editor.ts";
@@ -38,6 +39,51 @@ const withoutRelay = test.extend({
     await use(`http://localhost:${server.port}/`);
     await server.kill();
   },
+});
+
+test("private notes and a half-typed one survive a closed tab, and appear in a second console", async ({
+  page,
+  context,
+}) => {
+  await chooseQuestion(page);
+  await startInterview(page);
+  await pressButton(page, "Invite");
+  const pendingPage = context.waitForEvent("page");
+  await pressButton(page, "Open interviewer console");
+  const first = await pendingPage;
+  const noteField = (tab: Page): Locator => tab.getByLabel(/^Add a private note/);
+  await expect(noteField(first)).toBeVisible({ timeout: 40_000 });
+  const url = first.url();
+  // An endless transaction holds up the saves, so that the tab always closes before they finish.
+  await first.evaluate(async (name) => {
+    const request = indexedDB.open(name);
+    await new Promise((resolve) => request.addEventListener("success", resolve));
+    const table = request.result.transaction("interviewEvents", "readwrite").objectStore("interviewEvents");
+    const keepBusy = (): void => table.count().addEventListener("success", keepBusy);
+    keepBusy();
+  }, databaseName);
+  await writeNote(first, secret);
+  await writeNote(first, "Clear about limits");
+  await noteField(first).fill("Ask about");
+  await first.close();
+
+  async function openConsole(): Promise<Page> {
+    const tab = await context.newPage();
+    await tab.goto(url);
+    await openPrivateTab(tab, "Notes");
+    await expect(noteField(tab)).toHaveValue("Ask about");
+    return tab;
+  }
+  const second = await openConsole();
+  const third = await openConsole();
+  await noteField(third).press("Enter");
+  await third.close();
+  await expect(noteField(second)).toHaveValue("");
+  await second.reload();
+  await openPrivateTab(second, "Notes");
+  const notes = second.getByRole("list", { name: "Notes" }).getByRole("listitem");
+  await expect(notes).toContainText([secret, "Clear about limits", "Ask about"]);
+  await expect(notes).toHaveCount(3);
 });
 
 withoutRelay(

@@ -13,14 +13,18 @@ import { type InterviewLog, openInterviewLog } from "#src/features/interview/sta
 import { type InterviewStorage, remoteDesignId, type StoredInterview } from "#src/features/interview/state/ports.ts";
 import { createInterviewStorage } from "#src/features/interview/storage/interview-storage.ts";
 import { roomMemberships } from "#src/features/interview/storage/room-memberships.ts";
+import { withUnsavedNotes } from "#src/features/interview/storage/unsaved-notes.ts";
 import { withInterviewBackups } from "#src/features/interview/storage/with-interview-backups.ts";
 import { openWindowChannel } from "#src/features/interview/transport/window-channel.ts";
+import { removeNoteDrafts } from "#src/features/interview/ui/scoring/note-draft.ts";
 import type { InterviewSetup } from "#src/features/interview/ui/start/interview-setup.ts";
 import { navigate, type Route } from "../route.ts";
 import { addDesign, clock, connection } from "../services.ts";
 import { interviewListeners, unsavedInterviews } from "./unsaved-interviews.ts";
 
-export const interviews = withInterviewBackups(createInterviewStorage(connection, kindDirectory));
+const backedUpInterviews = withInterviewBackups(createInterviewStorage(connection, kindDirectory));
+
+export const interviews = withUnsavedNotes(backedUpInterviews, () => localStorage);
 
 /** The interviewer's participant ID if the candidate uses the same browser. */
 export const interviewer = "interviewer";
@@ -59,7 +63,10 @@ export async function persistInterview(stored: StoredInterview): Promise<void> {
 
 export const removeInterview: InterviewStorage["remove"] = async (id) => {
   const removed = await interviews.remove(id);
-  if (removed.ok) roomMemberships.set(id, null);
+  if (removed.ok) {
+    roomMemberships.set(id, null);
+    removeNoteDrafts(id);
+  }
   callAll(interviewListeners);
   return removed;
 };
@@ -81,6 +88,7 @@ export function openLogAs(stored: StoredInterview, participantId: string, isRevi
     by: participantId,
     isReview,
     storage: interviews,
+    stashNote: (note) => interviews.stashNote(id, note),
     room,
     clock,
   });

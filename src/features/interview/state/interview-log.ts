@@ -41,6 +41,8 @@ interface InterviewLogOptions {
   /** If true, the clock doesn't run, even if the interview is unfinished. */
   readonly isReview?: boolean;
   readonly storage: Pick<InterviewStorage, "save">;
+  /** Stores a new note before `add` returns, in case the tab closes during the save. */
+  readonly stashNote?: (note: InterviewEvent) => void;
   readonly room: WindowChannel;
   readonly clock: Clock;
 }
@@ -55,6 +57,7 @@ export function openInterviewLog({
   by,
   isReview = false,
   storage,
+  stashNote,
   room,
   clock,
 }: InterviewLogOptions): InterviewLog {
@@ -131,6 +134,7 @@ export function openInterviewLog({
       // is paused.
       const atMs = Math.max(nowMs(), last === undefined ? 0 : last.atMs + Number(last.by !== by));
       const event = { atMs, by, seq: (events.findLast((earlier) => earlier.by === by)?.seq ?? 0) + 1, ...data };
+      if (event.type === "note") stashNote?.(event);
       unsavedEvents.push(event);
       room.send({ nowMs: atMs, events: [event] });
       save();

@@ -1,5 +1,5 @@
 import { CornerDownLeft } from "lucide-react";
-import { type RefObject, useState } from "react";
+import type { RefObject } from "react";
 import { limits } from "#src/core/design/limits.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import styles from "./interview.module.css";
@@ -7,19 +7,20 @@ import styles from "./interview.module.css";
 interface SingleLineFormProps {
   readonly label: string;
   readonly inputRef?: RefObject<HTMLInputElement | null>;
+  readonly text: string;
+  readonly onChange: (text: string) => void;
   readonly onEnter: (text: string) => void;
 }
 
 /** A text input that submits on Enter and then clears. */
-export function SingleLineForm({ label, inputRef, onEnter }: SingleLineFormProps) {
-  const [text, setText] = useState("");
+export function SingleLineForm({ label, inputRef, text, onChange, onEnter }: SingleLineFormProps) {
   return (
     <form
       className={styles["line"]}
       onSubmit={(event) => {
         event.preventDefault();
         if (text.trim() !== "") onEnter(text.trim());
-        setText("");
+        onChange("");
       }}
     >
       <input
@@ -29,7 +30,7 @@ export function SingleLineForm({ label, inputRef, onEnter }: SingleLineFormProps
         placeholder={label}
         maxLength={limits.textFieldLength}
         value={text}
-        onChange={(event) => setText(event.target.value)}
+        onChange={(event) => onChange(event.target.value)}
       />
       <IconButton type="submit" label="Submit" icon={<CornerDownLeft />} />
     </form>

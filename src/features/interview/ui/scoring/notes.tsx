@@ -12,6 +12,7 @@ import { minuteOf } from "#src/features/interview/model/round/phases.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { useLog } from "../interview-context.ts";
 import { SingleLineForm } from "../single-line-form.tsx";
+import { useNoteDraft } from "./note-draft.ts";
 import styles from "./scoring.module.css";
 
 const nextNoteId = ({ store, by }: InterviewLog): string =>
@@ -31,9 +32,12 @@ export function NoteInput({ atMs }: { readonly atMs: number }) {
   );
   const subjectSuffix = selectedIds.length === 0 ? "" : ` about ${formatNameList(nodeNames(design, selectedIds))}`;
   const isPrivate = log.by !== candidate;
+  const [draft, setDraft] = useNoteDraft(log.store.getState().recording.id, isPrivate);
   return (
     <SingleLineForm
       inputRef={field}
+      text={draft}
+      onChange={setDraft}
       label={`Add a ${isPrivate ? "private " : ""}note at minute ${minuteOf(atMs)}${subjectSuffix}`}
       onEnter={(text) => log.add({ type: "note", id: nextNoteId(log), text, at: selectedIds, isPrivate, of: atMs })}
     />
