@@ -27,7 +27,7 @@ test("keeps a chart's groups, shapes, and labels", async () => {
 });
 
 test("says why a chart can't be converted", async () => {
-  await expect(convertMermaid("gantt\ntitle Plan", engine)).rejects.toThrow(/gantt/i);
+  await expect(convertMermaid("gantt\ntitle Plan", engine)).rejects.toThrow("Only Mermaid flowcharts");
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { beforeComment } from "./tokens.ts";
 
 const sampleLength = 50_000;
 const sampleLines = 200;
+const sampleLineLength = 5_000;
 
 /** Matches JSON, markup, and Graphviz, all of which can have an arrow on most lines. */
 const otherLanguage = /^\s*(?:\{|\[\s*[{"]|<[?!])|<\/\w+>\s*$|(?:^|\n)[ \t]*(?:strict )?digraph\b[^\n{]{0,99}\s{0,9}\{/;
@@ -22,7 +23,9 @@ export function isSketch(text: string): boolean {
   const sample = text.slice(0, sampleLength);
   if (designHeader.test(sample)) return true;
   if (otherLanguage.test(sample)) return false;
-  const lines = contentLines(sample).slice(0, sampleLines);
+  const lines = contentLines(sample)
+    .slice(0, sampleLines)
+    .map((line) => line.slice(0, sampleLineLength));
   const { nodes } = parseStatements(lines.filter((line) => arrow.test(line)).join("\n"));
   const connected = new Set(nodes.map(({ name }) => name.toLowerCase()));
   const types = lines.map((line) => classifyLine(line, connected));
