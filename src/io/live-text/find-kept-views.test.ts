@@ -12,7 +12,7 @@ describe.each([
   ["the pane", false],
   ["a watched file", true],
 ])("in %s", (_, isLiteral) => {
-  const edit = (base: Design, typed: string): Design => editText(base, typed, {}, isLiteral).design;
+  const edit = (base: Design, typed: string): Design => editText(base, typed, { isLiteral }).design;
 
   test.each(["", "# shop -> billing\n"])("a view stays a view if its member's line becomes %j", (line) => {
     const removed = edit(shop, text.replace("shop -> billing\n", line));

@@ -1,5 +1,5 @@
 import { indexById } from "#src/core/util/collections.ts";
-import type { Design, TableName } from "../document.ts";
+import type { Design, Table, TableName } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { forEachTable } from "../queries.ts";
 
@@ -30,7 +30,7 @@ export function replaceIds(design: Design, table: TableName, newIds: ReadonlyMap
     return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, replaceIn(value, key)]));
   }
 
-  const tables = forEachTable((name) => {
+  const tables = forEachTable((name): Table<object> => {
     const records = [...design[name].values()].map((record) => ({
       ...replaceInFields(record),
       id: name === table ? replace(record.id) : record.id,
