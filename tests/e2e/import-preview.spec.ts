@@ -233,6 +233,44 @@ test("a folder, added files, and pages change the preview", { tag: "@prove" }, a
   });
 });
 
+test("an environment asks for the folder with its modules", async ({ page }, testInfo) => {
+  const main = 'resource "aws_instance" "web" {}\nmodule "db" { source = "../../modules/db" }';
+  const files = {
+    "envs/staging/main.tf": main,
+    "envs/prod/main.tf": 'resource "aws_instance" "stray" {}',
+    "modules/db/rds.tf": 'resource "aws_db_instance" "orders" {}',
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(testInfo.outputPath("infra", path)), { recursive: true });
+    writeFileSync(testInfo.outputPath("infra", path), text);
+  }
+  const dialog = page.getByRole("dialog", { name: "Choose the parent folder" });
+  async function choose(folder: string): Promise<void> {
+    const chooser = page.waitForEvent("filechooser");
+    await dialog.getByRole("button", { name: "Choose folder" }).click();
+    await (await chooser).setFiles(testInfo.outputPath(folder));
+  }
+  await openHome(page);
+  await dropFile(page, "main.tf", main);
+  await dialog.getByRole("button", { name: "Continue without it" }).click();
+  await expect(preview(page)).toContainText("Couldn't read modules/db.");
+  await page.keyboard.type("5");
+  await page.keyboard.press("Enter");
+  await expect(answer(page)).toContainText("Couldn't read modules/db.");
+  await answer(page).getByRole("button", { name: "Ignore unread input" }).click();
+  await expect(answer(page)).toContainText("Handles");
+
+  await dropFile(page, "main.tf", main);
+  await choose("infra/modules");
+  await expect(dialog.getByRole("alert")).toContainText("doesn't contain");
+  await choose("infra/envs");
+  await expect(dialog.getByRole("alert")).toContainText("further up");
+  await expectNoViolations(page, "parent folder", "dialog[open]");
+  await choose("infra");
+  await expect(preview(page)).toContainText("orders");
+  await expect(preview(page)).not.toContainText(/stray|Couldn't read/);
+});
+
 test("a load test result calibrates a design in one undo step", async ({ page }) => {
   const dialog = page.getByRole("dialog", { name: "Calibrate from measurements" });
   const inspector = page.getByRole("complementary", { name: "Inspector" });

@@ -48,10 +48,7 @@ export interface LatencyTarget {
   readonly ms: number;
 }
 
-/**
- * How requests arrive over time in a journey with a fixed rate. Every pattern averages that rate, except a trace, which
- * defines its own.
- */
+/** How requests arrive at a journey's fixed rate. Every pattern averages that rate, but a trace defines its own. */
 export type Arrivals =
   | { readonly pattern: "poisson" | "deterministic" }
   /** A Poisson process that alternates between a high and a low rate, with exponentially distributed durations. */
@@ -175,10 +172,7 @@ export interface DesignNode extends Provenance, Style<"textSize" | "align" | "da
   readonly collapsed?: boolean;
 }
 
-/**
- * A segment of an edge's route that the user fixed in place, as an offset from the source node's center: `x` for a
- * vertical segment, or `y` for a horizontal one.
- */
+/** A route segment that the user pinned, as an offset from the source's center: `x` if vertical, `y` if horizontal. */
 export type PinnedSegment = { readonly x: number } | { readonly y: number };
 
 export interface DesignEdge extends Provenance, LineStyle {

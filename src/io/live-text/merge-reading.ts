@@ -15,6 +15,7 @@ import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
 import { removeOutdatedTitles } from "#src/core/design/text/remove-outdated-titles.ts";
+import { clearReplacedRates } from "#src/core/editing/journeys/clear-unread.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
