@@ -2,6 +2,7 @@ import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
 import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
+import { commentMark } from "../text-syntax/tokens.ts";
 import { bindReading, type RemovedCandidates } from "./bind-reading.ts";
 import { factTables, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
@@ -108,6 +109,8 @@ function isRename({ text }: Reading, old: NodeMention, next: NodeMention): boole
   return next.name !== "" && !isCopy && (old.isForcedNew || !next.isForcedNew);
 }
 
+const cacheReference = new RegExp(String.raw`(?<= on (?:miss|hit) of )(?:(?! ?${commentMark})[^,:;}\n])+`, "g");
+
 /** Call options can name a journey, as in `{"Browse": 2}`, or a cache, as in "on miss of redis". */
 function withRenamedReferences(before: Reading, { text, design }: Reading): string {
   const [old, next] = [explicitFacts(before.design).journeyNames, explicitFacts(design).journeyNames];
@@ -117,7 +120,7 @@ function withRenamedReferences(before: Reading, { text, design }: Reading): stri
     .replace(/"([^"\n]+)"(?=: [\d.]+[,}])/g, (whole, name) =>
       journeys.get(name) ? JSON.stringify(journeys.get(name)) : whole,
     )
-    .replace(/(?<= on (?:miss|hit) of )[^,:;#}\n]+/g, (name) => {
+    .replace(cacheReference, (name) => {
       const node = design.nodes.get(nodes.get(nameKeyOf({ name }))?.id ?? "");
       return node?.name && nameKeyOf(node) !== nameKeyOf({ name }) ? node.name : name;
     });
