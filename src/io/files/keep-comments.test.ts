@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { keepComments } from "#src/core/design/file/keep-comments.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
-import { removeItems } from "../commands/remove-items.ts";
-import type { Design, DesignNode } from "../document.ts";
-import { keepComments } from "./keep-comments.ts";
-import { printDesignFile } from "./print-design-file.ts";
-import { readDesignFile } from "./read-design-file.ts";
 
 type Edit = (design: Design) => Design;
 
