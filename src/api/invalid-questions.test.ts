@@ -46,6 +46,7 @@ test.each<[ScenarioEffect, string]>([
   [{ type: "scale", target: "falcon" }, "doesn't autoscale"],
   [{ type: "slow", target: "web" }, "serves no requests"],
   [{ type: "down", target: "eu" }, "serves no requests"],
+  [{ type: "down", target: "zone:3" }, "doesn't exist"],
   [{ type: "down", target: "to-falcon" }, "a connection"],
   [{ type: "partition", target: "push" }, "display-only"],
   [{ type: "traffic", journey: "sale" }, "doesn't exist"],
@@ -62,6 +63,6 @@ test("gives the same error wherever a question without effects is used", async (
   const { invalidQuestions, consequences } = whatIf(design);
   expect(invalidQuestions).toEqual([{ id: "q", message: expect.stringContaining(message) }]);
   expect(consequences.map(({ loss }) => loss.scope)).not.toContain("scenario");
-  expect(await report(design)).toContain(message);
+  expect(await report(design, { as: "markdown" })).toContain(message);
   expect(draw(design, { view: "outage" })).toContain("No answer");
 });

@@ -53,18 +53,18 @@ test("the simulator multiplies only that journey", async () => {
 test("rejects an unknown journey, and a journey without a spike", async () => {
   expect(() => whatIf(design, { spike: 8, journey: "invoicing" })).toThrow(/isn't in the design.*Month-end invoicing/s);
   expect(() => whatIf(design, { down: "api", journey: "bill" })).toThrow("applies only to a spike");
-  expect(() => whatIf(saved("gone"), { question: "s" })).toThrow(`Journey "gone" doesn't exist`);
+  expect(() => whatIf(saved("gone"), { question: "s" })).toThrow(`journey "gone", which doesn't exist`);
   await expect(async () => simulateDesign(saved("gone"), { scenario: "s" })).rejects.toThrow(`"gone" doesn't exist`);
   expect(open({ type: "slow", target: "api", journey: "bill" })).toMatchObject({ problem: [{ code: "not-allowed" }] });
 });
 
-test("a file keeps the journey of a spike, and deleting the journey deletes the spike", () => {
+test("a file keeps the journey of a spike, and deleting the journey empties the spike", () => {
   expect(readDesignFile(printDesignFile(design), kindDirectory)).toMatchObject({
     value: { scenarios: design.scenarios },
   });
   const left = (id: string) => {
     const removed = removeJourney(design, { id });
-    return removed.ok && removed.value.scenarios.size;
+    return removed.ok && removed.value.scenarios.get("s")?.effects?.length;
   };
   expect([left("browse"), left("bill")]).toEqual([1, 0]);
 });

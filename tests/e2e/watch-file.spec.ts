@@ -68,7 +68,8 @@ test("shows an MCP edit to a design file within two seconds, and saves edits bac
 }) => {
   const file = "shop.plimsoll.json";
   const nodes = [{ id: "api", kind: "service", name: "API" }];
-  const original = JSON.stringify({ format: "plimsoll", version: 1, name: "Shop", nodes });
+  const comment = "// Reviewed in May\n";
+  const original = comment + JSON.stringify({ format: "plimsoll", version: 1, name: "Shop", nodes });
   write(file, original);
   await watch(page, file);
   await page.reload();
@@ -83,7 +84,8 @@ test("shows an MCP edit to a design file within two seconds, and saves edits bac
   await page.keyboard.press("Control+z");
   await expect.poll(() => read(file)).not.toContain("Redis");
   await renameDesign(page, "Store");
-  await expect.poll(() => JSON.parse(read(file)).name).toBe("Store");
+  await expect.poll(() => JSON.parse(read(file).replace(comment, "")).name).toBe("Store");
+  expect(read(file)).toContain(comment);
   expect(await storedDesigns(page)).toHaveLength(1);
 });
 
@@ -107,6 +109,9 @@ test("keeps a text file's wording and encoding in both directions", { tag: "@pro
   await expectSaved(page, file);
   await expect(componentNode(page, "API")).toBeVisible();
   expect(read(file)).toBe(edited);
+
+  await page.getByRole("button", { name: "Only in this browser: layout", exact: true }).press("Enter");
+  await expect(page.getByRole("dialog")).toContainText("The text file doesn't have your layout.");
 });
 
 test("keeps both versions after a conflict, and never overwrites an invalid file", { tag: "@prove" }, async ({

@@ -144,3 +144,35 @@ test("the failure drill shows the computed answer, accepts the user's own, and h
   await expect(drill.getByRole("heading", { name: /^All of Links DB fails/ })).toBeVisible();
   await expect(drill.getByLabel("Acknowledge: your answer")).toBeFocused();
 });
+
+test("a saved question that lost a target has no answer until it's repaired", async ({ page }) => {
+  const food = JSON.parse(readFileSync("tests/support/realistic/designs/food.plimsoll.json", "utf8"));
+  const down = { type: "down", target: "elasticsearch" };
+  const scenarios = [
+    { id: "a", name: "Search down", effects: [down] },
+    { id: "b", name: "Bad Friday", effects: [{ type: "traffic" }, down] },
+  ];
+  await openHome(page);
+  await dropFile(page, "food.plimsoll.json", Buffer.from(JSON.stringify({ ...food, scenarios })));
+  await componentNode(page, "Elasticsearch").click();
+  await page.keyboard.press("Delete");
+  const panel = whatIfPanel(page);
+  const answer = panel.locator("[data-outcome]");
+
+  await openQuestion(page, "Bad Friday (needs repair)");
+  await expect(panel).toContainText("1 of its targets was deleted");
+  await panel.getByRole("button", { name: "Keep remaining effects" }).press("Enter");
+  await expect(answer).toBeVisible(slow);
+
+  await openQuestion(page, "Search down (needs repair)");
+  await expect(panel).toContainText("its target was deleted");
+  await expect(answer).toHaveCount(0);
+  await expectAccessible(page, "a question without a target");
+  await panel.getByRole("button", { name: "Choose what fails" }).press("Enter");
+  await panel
+    .getByRole("row", { name: /Outage/ })
+    .last()
+    .press("Enter");
+  await panel.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(answer).toBeVisible(slow);
+});

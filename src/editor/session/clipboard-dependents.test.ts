@@ -94,10 +94,10 @@ describe("saved questions", () => {
   const pairs: Scenario = { id: "pairs", question: { type: "combinations" } };
   const design = { ...shop, scenarios: byId<Scenario>(pairs, { id: "swap", question }) };
 
-  it("deletes a swap with its component, and restores it on paste", () => {
+  it("empties a swap if its component is deleted, and restores it on paste", () => {
     const editor = copy(design, ["db-2"]);
     editor.session.removeSelection();
-    expect(editor.state().design.scenarios).toEqual(byId(pairs));
+    expect(editor.state().design.scenarios).toEqual(byId<Scenario>(pairs, { id: "swap", deletedTargets: 1 }));
     expect(paste(editor, editor.text).scenarios).toEqual(design.scenarios);
   });
 
