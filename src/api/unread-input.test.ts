@@ -37,6 +37,13 @@ test.each([
   expect(analysisOf(clearUnread(design)).verdict.passed).toBe(true);
 });
 
+test.each(["customers -> api: 5k/s", "journey Buy: writes 5k/blink {\ncustomers -> api\n}"])(
+  "marks the sender of the rate in %j",
+  (text) => {
+    expect(findUnread(sketch(`admins 5/s -> api\n${text}`))?.rates).toEqual(["customers"]);
+  },
+);
+
 test("names an overload after the unread input", () => {
   expect(leadOf(sketch(lost.replace("5/s", "50k/s")))).toMatch(/^Couldn't read.*API is overloaded/);
 });

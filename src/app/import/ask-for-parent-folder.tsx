@@ -6,6 +6,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { chooseFolder } from "#src/editor/widgets/choose-files.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { isAbove } from "#src/io/import/paths.ts";
+import styles from "./ask-for-parent-folder.module.css";
 import type { ImportHost } from "./import-host.ts";
 import { listInputFiles, listPickedFolder } from "./list-input-files.ts";
 import { withParentFolder } from "./with-parent-folder.ts";
@@ -100,11 +101,13 @@ function ParentFolderDialog({
         </>
       }
     >
-      <p>
-        “{name}” uses {missing}. Choose or drop a folder that contains both, such as the repository root. Plimsoll
-        imports only “{name}” and what it uses, and your files stay on this device.
-      </p>
-      {error !== null && <Banner tone="over">{error}</Banner>}
+      <div className={styles["content"]}>
+        <p>
+          “{name}” uses {missing}. Choose or drop a folder that contains both, such as the repository root. Plimsoll
+          imports only “{name}” and what it uses, and your files stay on this device.
+        </p>
+        {error !== null && <Banner tone="over">{error}</Banner>}
+      </div>
     </Dialog>
   );
 }

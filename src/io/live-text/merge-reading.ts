@@ -103,7 +103,8 @@ export const mergeReading: Command<MergeArgs> = (original, args) => {
     ...(isReordered(edges) && { edges: inTextOrder(draft.edges, after.edges) }),
     ...(isReordered(journeys) && { journeys: inTextOrder(draft.journeys, after.journeys) }),
   });
-  const design = updateGuesses(original, removeOutdatedTitles(base, merged));
+  const inferred = updateGuesses(original, removeOutdatedTitles(base, merged));
+  const design = clearReplacedRates(base, inferred, after);
   const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
   return checked.ok ? succeed(design) : checked;
 };

@@ -80,7 +80,7 @@ export function needsFix({ verdict, nodes }: HeadlineReport): boolean {
   return !passesAsRead(verdict) || nodes.some(isThrottled);
 }
 
-/** A problem in the part that was read is still a problem, but its success proves nothing. */
+/** A failure on incomplete input still counts, but a success proves nothing. */
 function withUnreadFirst(design: Design, report: HeadlineReport, answer: Answer): Answer {
   const unread = describeUnread(design);
   if (unread === null) return answer;

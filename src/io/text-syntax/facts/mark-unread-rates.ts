@@ -23,8 +23,12 @@ export function markUnreadRates(
   }
 }
 
-/** A rate belongs to the source of its journey header, or else to the last component that starts before it ends. */
-function ownerIndexOf({ nodes, journeys = [] }: ParsedText, { from, to }: TextRange): number {
-  const block = journeys.find(({ at }) => at.from <= from && from <= at.to);
-  return block?.sourceIndex ?? nodes.findLastIndex(({ at, span = at }) => span.from < to);
+/** A rate belongs to the source of its journey header or its label, or else to the last component that starts before it ends. */
+function ownerIndexOf({ nodes, arrows, journeys = [] }: ParsedText, { from, to }: TextRange): number {
+  const hasRate = (range: TextRange | undefined): boolean =>
+    range !== undefined && range.from <= from && from < range.to;
+  const block = journeys.find(({ at }) => hasRate(at));
+  const arrow = arrows.find((each) => each.to?.some(({ nodeIndex }) => hasRate(nodes[nodeIndex]?.labelAt)));
+  const sender = block?.sourceIndex ?? arrow?.from?.[0]?.nodeIndex;
+  return sender ?? nodes.findLastIndex(({ at, span = at }) => span.from < to);
 }
