@@ -54,7 +54,9 @@ test("rejects an unknown journey, and a journey without a spike", async () => {
   expect(() => whatIf(design, { spike: 8, journey: "invoicing" })).toThrow(/isn't in the design.*Month-end invoicing/s);
   expect(() => whatIf(design, { down: "api", journey: "bill" })).toThrow("applies only to a spike");
   expect(() => whatIf(saved("gone"), { question: "s" })).toThrow(`journey "gone", which doesn't exist`);
-  await expect(async () => simulateDesign(saved("gone"), { scenario: "s" })).rejects.toThrow(`"gone" doesn't exist`);
+  await expect(async () => simulateDesign(saved("gone"), { scenario: "s" })).rejects.toThrow(
+    `"gone", which doesn't exist`,
+  );
   expect(open({ type: "slow", target: "api", journey: "bill" })).toMatchObject({ problem: [{ code: "not-allowed" }] });
 });
 
