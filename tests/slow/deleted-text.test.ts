@@ -16,7 +16,7 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
-import { plantWords } from "#tests/support/io/planted-words.ts";
+import { fillTextFields } from "#tests/support/io/fill-text-fields.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { decodeOutputs } from "./decode-outputs.ts";
 
@@ -99,7 +99,7 @@ function withCopies(design: Design): Design {
   return applyCommand(withLiveTables({ ...design, text }, catalog), acceptFinding, risk);
 }
 
-const planted = withCopies(unwrapOrThrow(readDesignValue(plantWords(designFileSchema, skeleton, wordFor), kinds)));
+const planted = withCopies(unwrapOrThrow(readDesignValue(fillTextFields(designFileSchema, skeleton, wordFor), kinds)));
 
 interface Owner {
   readonly path: string;

@@ -41,9 +41,9 @@ export function removeOrphanedComments(comparison: Comparison): readonly Patch[]
       const isTitle = line.from === 0 && titleIn(text) === wanted.name;
       return !isTitle && deletedLines.has(line.to + 1);
     }
-    const words = wordsOf(note.text);
+    const words = toSearchText(note.text);
     const neighbors = componentsByLine.get(line.from) ?? [];
-    return neighbors.some(({ at, isDeleted }) => isDeleted && words.includes(wordsOf(sliceOf(text, at))));
+    return neighbors.some(({ at, isDeleted }) => isDeleted && words.includes(toSearchText(sliceOf(text, at))));
   }
 
   const patches: Patch[] = [];
@@ -58,12 +58,15 @@ export function removeOrphanedComments(comparison: Comparison): readonly Patch[]
 }
 
 /** Returns the comments in a view's block, except those that follow a deleted component. */
-export function keptViewComments({ text, mentions, design, wanted }: Comparison, view: ParsedView): readonly string[] {
+export function remainingViewComments(
+  { text, mentions, design, wanted }: Comparison,
+  view: ParsedView,
+): readonly string[] {
   const deletedNames = mentions
     .filter(({ node }) => !wanted.nodes.has(node))
-    .flatMap(({ at, node }) => [sliceOf(text, at), nodeName(design, node)].map(wordsOf));
+    .flatMap(({ at, node }) => [sliceOf(text, at), nodeName(design, node)].map(toSearchText));
   const lineEnds = view.members
-    .filter(({ name }) => deletedNames.includes(wordsOf(name)))
+    .filter(({ name }) => deletedNames.includes(toSearchText(name)))
     .map(({ at }) => text.slice(at.to, lineAt(text, at.to).to).replace(/^[\s,;]+/, ""));
   return view.comments.filter((comment) => !lineEnds.includes(comment));
 }
@@ -78,7 +81,7 @@ function listGroups({ mentions, wanted }: Comparison): readonly Subject[] {
 }
 
 /** Pads each word with spaces, so that a search matches only whole words. */
-function wordsOf(text: string): string {
+function toSearchText(text: string): string {
   return ` ${text} `.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ");
 }
 

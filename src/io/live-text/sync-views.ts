@@ -7,7 +7,7 @@ import { withListedMembers } from "../text-syntax/plan-views.ts";
 import { writeView } from "../text-syntax/write-view.ts";
 import { addLines } from "./add-to-text.ts";
 import { type Comparison, onlyIn } from "./compare-text.ts";
-import { keptViewComments } from "./remove-orphaned-comments.ts";
+import { remainingViewComments } from "./remove-orphaned-comments.ts";
 import { gap, type Patch, sliceOf } from "./text-patches.ts";
 import type { Reading } from "./text-view.ts";
 
@@ -28,7 +28,7 @@ export function viewPatches(reading: Comparison): readonly Patch[] {
   const unwritten = [...wanted.views.values()];
   const patches = blocksOf(reading).flatMap((block) => {
     const { id, view, at } = block;
-    const comments = keptViewComments(reading, block);
+    const comments = remainingViewComments(reading, block);
     const next = wanted.views.has(id) && unwritten.shift();
     const text = next ? write(next) : gap;
     return text === write(view) ? [] : { ...at, text: next ? [...comments, text].join("\n") : gap };
