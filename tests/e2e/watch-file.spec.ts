@@ -114,6 +114,30 @@ test("keeps a text file's wording and encoding in both directions", { tag: "@pro
   await expect(page.getByRole("dialog")).toContainText("The text file doesn't have your layout.");
 });
 
+test("restores a component after a switch to a branch without it, a reload, and a switch back", async ({ page }) => {
+  const file = "shop.line.txt";
+  const otherBranch = "# Shop\nweb 1k/s -> api -> pg\n";
+  const mainBranch = `${otherBranch}api -> billing\n`;
+  const billing = componentNode(page, "Billing");
+  const position = () => billing.evaluate((card) => card.closest<HTMLElement>(".react-flow__node")?.style.transform);
+  write(file, mainBranch);
+  await watch(page, file);
+  const automatic = await position();
+  await billing.click();
+  await page.keyboard.press("Shift+ArrowDown");
+  await expect.poll(position).not.toBe(automatic);
+  const moved = await position();
+
+  write(file, otherBranch);
+  await expect(billing).toHaveCount(0);
+  await expectSaved(page, file);
+  await page.reload();
+  await expectSaved(page, file);
+  write(file, mainBranch);
+  await expect.poll(position).toBe(moved);
+  expect(read(file)).toBe(mainBranch);
+});
+
 test("keeps both versions after a conflict, and never overwrites an invalid file", { tag: "@prove" }, async ({
   page,
 }) => {

@@ -50,3 +50,5 @@ export const changeSchema = recordOf({
   views: table(viewSchema, limits.views),
   images: table(imageSchema, limits.images),
 });
+
+export const isValidChange = (value: unknown): boolean => v.is(changeSchema, value);

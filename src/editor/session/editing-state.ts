@@ -1,10 +1,9 @@
-import * as v from "valibot";
 import type { Change } from "#src/core/design/change.ts";
-import { changeSchema } from "#src/core/design/change-schema.ts";
-import { currentVersion, nodeSchema } from "#src/core/design/design-schema.ts";
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { itemTables, noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { readRemovedItems } from "#src/core/design/removed/read-removed-items.ts";
+import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
@@ -57,17 +56,6 @@ const serializeRemovedItems = memoize((removed: RemovedItems): string =>
   removed === noRemovedItems ? "" : `,"removed":${JSON.stringify(removed)}`,
 );
 
-const itemRefSchema = v.object({
-  table: v.picklist(itemTables),
-  id: v.string(),
-  overlapped: v.exactOptional(v.array(v.string())),
-});
-const removedItemsSchema = v.object({
-  items: v.array(itemRefSchema),
-  restoration: changeSchema,
-  renamed: v.exactOptional(v.array(nodeSchema)),
-});
-
 const serializeStep = memoize((step: UndoStep): string => {
   const { label, change, selectionBefore, selectionAfter } = step;
   return JSON.stringify([
@@ -106,9 +94,9 @@ export function parseEditingState(text: string | null): EditingState {
     const value: unknown = JSON.parse(text);
     if (!isPlainRecord(value) || value["version"] !== version || value["design"] !== currentVersion)
       return emptyEditingState;
-    const removed = v.safeParse(removedItemsSchema, value["removed"]);
+    const removedItems = readRemovedItems(value["removed"]);
     return {
-      ...(removed.success && { removedItems: removed.output }),
+      ...(removedItems && { removedItems }),
       steps: { done: expectArray(value["done"]).map(parseStep), undone: expectArray(value["undone"]).map(parseStep) },
       drafts: new Map(expectArray(value["drafts"]).map(parseDraft)),
     };

@@ -1,6 +1,5 @@
-import * as v from "valibot";
 import type { Change } from "#src/core/design/change.ts";
-import { changeSchema } from "#src/core/design/change-schema.ts";
+import { isValidChange } from "#src/core/design/change-schema.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -9,7 +8,7 @@ import type { UndoStep } from "./undo-history.ts";
 /** Each one is copied to the text worker with every edit. */
 const maxEdits = 20;
 
-const isUsable = memoize((step: UndoStep): boolean => !step.isFromStorage || v.is(changeSchema, step.change));
+const isUsable = memoize((step: UndoStep): boolean => !step.isFromStorage || isValidChange(step.change));
 
 /** Lists the latest text edits first. An edit of the model elsewhere ends the list, because it outdates their guesses. */
 export function recentTextEdits(steps: readonly UndoStep[]): readonly Change[] {

@@ -88,6 +88,17 @@ describe("a line that returns", () => {
     expect(scenarios.get("s")?.effects).toEqual([{ type: "down", target: "billing-2" }]);
   });
 
+  it("keeps a saved question that was repaired in the meantime", () => {
+    const swap = { id: "s", question: { type: "swap" as const, target: "billing", to: "Lambda" } };
+    const scenarios = new Map([["s", { id: "s", effects: [{ type: "down" as const, target: "shop" }] }]]);
+    const document = openTextDocument({ ...shop, scenarios: new Map([["s", swap]]) });
+    document.setText(withoutBilling);
+    document.session().run("Repair", (design) => succeed({ ...design, scenarios }), null);
+    document.setText(text);
+    expect(document.design().nodes.get("billing")).toMatchObject(billing);
+    expect(document.design().scenarios).toEqual(scenarios);
+  });
+
   it("moves a card that took its place, and leaves a deleted note deleted", () => {
     const document = openTextDocument(shop);
     document.setText(withoutBilling);

@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { reparentItem } from "#src/core/design/commands/reparent-item.ts";
-import type { Design, DesignNode, Table } from "#src/core/design/document.ts";
+import type { Design, DesignNode, Scenario, Table } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { type Box, containsBox } from "#src/core/design/geometry/box.ts";
@@ -53,9 +53,13 @@ export function restoreItems(base: Design, removed: RemovedItems, written: Desig
   // The text decides the groups, calls, and routes of the items that never left.
   const inWrittenGroup = (node: DesignNode, id: string): DesignNode =>
     node.parent === written.nodes.get(id)?.parent ? node : (base.nodes.get(id) ?? node);
+  // A swap that the author has turned into an outage can't be both.
+  const unlessRepaired = (scenario: Scenario, id: string): Scenario =>
+    scenario.question && scenario.effects?.length ? (base.scenarios.get(id) ?? scenario) : scenario;
   const design: Design = {
     ...restored,
     nodes: mapRecords(restored.nodes, inWrittenGroup),
+    scenarios: mapRecords(restored.scenarios, unlessRepaired),
     edges: mapRecords(restored.edges, (edge, id) => base.edges.get(id) ?? edge),
     journeys: mapRecords(restored.journeys, (journey, id) => base.journeys.get(id) ?? journey),
   };
