@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useMemo, useState } from "react";
+import type { Design } from "#src/core/design/document.ts";
 import type { DesignStorage, DesignSummary, StorageResult, WriterLock } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
-import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import { type Renaming, startRenaming } from "./start-renaming.ts";
 
@@ -76,10 +76,17 @@ export function useDesignCommands(
       });
     }
 
+    async function exportFile(design: Design, name: string): Promise<void> {
+      const notify: Session["notify"] = (_tone, message) => void showToast({ message, tone: "over" });
+      // A static import would add the analysis engine to the home page.
+      const exporter = await import("#src/editor/shared/download-design-file.ts").catch(() => null);
+      if (exporter === null) notify("problem", "The export couldn't be loaded. Reload the page and try again.");
+      else await exporter.downloadDesignFile({ currentWording, notify }, design, name);
+    }
+
     async function downloadFile(design: DesignSummary): Promise<void> {
       const loaded = await storage.load(design.id);
-      const notify: Session["notify"] = (_tone, message) => void showToast({ message, tone: "over" });
-      if (loaded.ok) await downloadDesignFile({ currentWording, notify }, loaded.value.design, design.name);
+      if (loaded.ok) await exportFile(loaded.value.design, design.name);
       else if (loaded.problem.code === "unreadable") download(fileName(design.name, "txt"), loaded.problem.text);
       else showToast({ message: loaded.problem.message, tone: "over" });
     }
