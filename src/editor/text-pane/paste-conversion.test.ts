@@ -44,10 +44,15 @@ test("leaves realistic sketches as they are", () => {
   expect(new Set(sketches.map(({ text }) => classifyPaste(text)))).toEqual(new Set(["text"]));
 });
 
-test.each(["flowchart LR", "A[Browser] --> b", 'a -> B["My API"]', "a -> B[(Orders)]", "A((Fans))", "a -->|reads| b"])(
-  "underlines %s",
-  (text) => expect(problemsIn(text)).toContainEqual(expect.stringContaining("Mermaid")),
-);
+test.each([
+  "flowchart LR",
+  "A[Browser] --> b",
+  'a -> B["My API"]',
+  "a -> B[(Orders)]",
+  "A((Fans))",
+  "A(Fans)",
+  "a -->|reads| b",
+])("underlines %s", (text) => expect(problemsIn(text)).toContainEqual(expect.stringContaining("Mermaid")));
 
 test.each(["a -> [b, c]", '"shard[0]" -> b', "[Web] -> [API]", "graph -> api(worker)"])("accepts %s", (text) => {
   expect(problemsIn(text)).toEqual([]);

@@ -99,7 +99,7 @@ function readWithout(text: string, errors: readonly ParseWarning[], keptViews: r
 }
 
 /** Matches a shape, as in "A[API]" and "B((API))", a label before a name, as in "|reads| db", and a subgraph. */
-const mermaidSyntax = /^[\p{L}\d_-]+(?:\[|\([([])|^\|[^|]+\|\s*\S|^subgraph \S+ ?\[/u;
+const mermaidSyntax = /^[\p{L}\d_-]+(?:\[|\([([])|^\|[^|]+\|\s*\S|^[A-Z]\([A-Z_]|^subgraph \S+ ?\[/u;
 const mermaidAdvice = "This looks like Mermaid. Paste the whole chart to convert it, or write “Browser -> API”.";
 
 /** The parser accepts half an arrow, or an open quote or parenthesis, as part of a name. */

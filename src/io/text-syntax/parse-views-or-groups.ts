@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { planDeclarations } from "./declarations/plan-declarations.ts";
 import { Draft } from "./design-draft.ts";
 import { NodeNameIndex, nameKeyOf } from "./node-name-index.ts";
@@ -23,7 +24,7 @@ export function parseViewsOrGroups(text: string, design?: Design, keptViews: rea
   const names = new Set([...before.nodes.values(), ...parsed.nodes].map(nameKeyOf));
   const candidates = parsed.views
     .filter((block) => canBeGroup(block) && !viewNames.has(nameKeyOf(block)) && !keptViews.includes(block.at.from))
-    .filter(({ members }) => members.some((member) => !names.has(nameKeyOf(member))));
+    .filter(({ members }) => members.some((member) => !names.has(normalizeForSearch(member.name))));
   if (candidates.length === 0) return parsed;
 
   const newMembers = findNewMembers(candidates, parsed, before);
@@ -52,11 +53,11 @@ function findNewMembers(
   const newMembers = new Map<ParsedView, ViewMember>();
   for (const block of blocks) {
     const member = block.members.find(
-      (each) => !introduced.has(nameKeyOf(each)) && !findMember(each, draft, nameIndex),
+      (each) => !introduced.has(normalizeForSearch(each.name)) && !findMember(each, draft, nameIndex),
     );
     if (member === undefined) continue;
     newMembers.set(block, member);
-    for (const each of block.members) introduced.add(nameKeyOf(each));
+    for (const each of block.members) introduced.add(normalizeForSearch(each.name));
   }
   return newMembers;
 }
