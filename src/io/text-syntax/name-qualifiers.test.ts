@@ -7,7 +7,7 @@ function workerUtilization(stream: string): number {
   return Number(report.nodes.find(({ id }) => id === "workers")?.utilization);
 }
 
-test.each(["kafka", "redis streams", "nats jetstream"])("a default of %s doesn't limit a stated count", (product) => {
+test.each(["kafka", "redis streams", "nats jetstream"])("a default of %s doesn't limit a typed count", (product) => {
   const allWorking = workerUtilization(`events (${product}, 40 partitions)`);
   expect(workerUtilization(`events (${product})`)).toBeCloseTo(allWorking, 6);
   expect(workerUtilization(product)).toBeCloseTo(allWorking, 6);

@@ -11,7 +11,7 @@ interface ColonAmounts {
 }
 
 /** With more unknown words, the text is a note, as in "postgres: 4 shards by the end of next year". */
-const maxUnknownWords = 3;
+const maxUnknownTerms = 3;
 
 /** Reads the amounts after a colon that describe the component, as in "users: 5k/s sustained". */
 export function readColonAmounts(
@@ -32,9 +32,9 @@ export function readColonAmounts(
   const { amounts, rest, leftovers: after } = scan([node, scan(false).amounts].some(statesTraffic));
   const leftovers = rest === 0 ? after : [{ from: 0, to: rest }, ...after];
   const read = { amounts, warnings: warnAboutLeftovers({ amounts, leftovers }, text, at.from) };
-  const unknownWords = leftovers.flatMap(({ from, to }) => text.slice(from, to).split(/\s+/));
+  const unknownTerms = leftovers.flatMap(({ from, to }) => text.slice(from, to).split(/\s+/));
   const startsWithAmount = rest === 0 && hasKeys(amounts) && !isUnlabeled(amounts);
-  const isMostlyAmounts = startsWithAmount && unknownWords.length <= maxUnknownWords;
+  const isMostlyAmounts = startsWithAmount && unknownTerms.length <= maxUnknownTerms;
   if (isOnConnection) return isMostlyAmounts && amounts.hitRatio !== undefined && /hit/i.test(text) ? read : none;
 
   const startsChain = /^[ \t]*[-–—~=→⇢]/.test(source.slice(at.to, at.to + 16));

@@ -203,8 +203,8 @@ function splitPair(item: string, subject: string): { readonly item: string; read
     const amounts = readItem(text, subject, false);
     return amounts !== null && amounts.facts?.[0]?.isPair !== true;
   };
-  const hasWords = /^\d.*\s\p{L}/u.test(pair.exec(item)?.[2] ?? "") && !isAmount(item);
-  const end = hasWords ? wordEnds(item).find((each) => isAmount(item.slice(0, each))) : undefined;
+  const hasLeftover = /^\d.*\s\p{L}/u.test(pair.exec(item)?.[2] ?? "") && !isAmount(item);
+  const end = hasLeftover ? wordEnds(item).find((each) => isAmount(item.slice(0, each))) : undefined;
   const unknown = item.slice(end ?? item.length).trim();
   // A setting's reader knows more units, as in "timeout: 1 h 30 min".
   const isUnit = /\d|^thousand/i.test(unknown) || startsWithUnit(unknown);
@@ -213,10 +213,10 @@ function splitPair(item: string, subject: string): { readonly item: string; read
 
 /** Returns true for the words after the amount in "(3 nodes cassandra)", but not in "(5k/s search)". */
 function namesType(words: string, amounts: Amounts): boolean {
-  if (statesTraffic(amounts) || findKindByName(words) === null) return false;
-  return (
-    amounts.facts !== undefined || kindsByTitle.has(words.toLowerCase()) || namesProduct(words.split(" ")[0] ?? "")
-  );
+  if (statesTraffic(amounts)) return false;
+  if (kindsByTitle.has(words.toLowerCase())) return true;
+  const [first = ""] = words.split(" ", 1);
+  return recognizeName(words).kind !== null && (amounts.facts !== undefined || namesProduct(first));
 }
 
 /** Returns null unless the whole item consists of amounts, or is "key: value". */
