@@ -34,13 +34,13 @@ export function readText(text: string, design: Design): Reading {
  */
 export function readAlone(text: string, owner?: Design, removed?: Design): Reading {
   const reading = readCached(text, []);
-  const keptViews = owner === undefined ? [] : findKeptViews(reading.parsed, owner, removed);
-  return keptViews.length === 0 ? reading : readCached(text, keptViews);
+  const viewStarts = owner === undefined ? [] : findKeptViews(reading.parsed, owner, removed);
+  return viewStarts.length === 0 ? reading : readCached(text, viewStarts);
 }
 
-function readCached(text: string, keptViews: readonly number[]): Reading {
+function readCached(text: string, viewStarts: readonly number[]): Reading {
   if (sumBy([...recentReadings.keys()], ({ length }) => length + 1000) > maxRecentLength) recentReadings.clear();
-  return getOrCreate(recentReadings, `${keptViews.join()}:${text}`, () => readWithout(text, [], keptViews));
+  return getOrCreate(recentReadings, `${viewStarts.join()}:${text}`, () => readWithout(text, [], viewStarts));
 }
 
 export const readStoredText = (design: Design): Reading => readAlone(design.text?.lines?.join("\n") ?? "", design);
@@ -51,7 +51,7 @@ function withoutViews(text: string): string {
   return views.reduceRight((rest, { at }) => rest.slice(0, at.from) + rest.slice(at.to), text);
 }
 
-function readWithout(text: string, errors: readonly ParseWarning[], keptViews: readonly number[]): Reading {
+function readWithout(text: string, errors: readonly ParseWarning[], viewStarts: readonly number[]): Reading {
   const source = errors.reduce((rest, { at }) => {
     const { from, to } = lineAt(rest, at.from);
     return rest.slice(0, from) + rest.slice(from, to).replace(/[^{}]/g, " ") + rest.slice(to);
@@ -59,11 +59,11 @@ function readWithout(text: string, errors: readonly ParseWarning[], keptViews: r
   const editStart = source.search(routeEdit);
   const earlier = editStart > 0 ? openText("", withoutViews(source.slice(0, editStart))) : null;
   const start = earlier?.ok ? earlier.value : emptyDesign();
-  const parsed = parseViewsOrGroups(source, start, keptViews);
+  const parsed = parseViewsOrGroups(source, start, viewStarts);
   const plan = planText({ ...parsed, notes: [] }, { design: start, maxNodes: limits.nodes, isWholeDesign: true });
   const canSkip = parsed.declarations === undefined && errors.length < maxSkippedLines;
   if (plan.error && plan.error.code !== "too-large" && canSkip)
-    return readWithout(text, [...errors, ...plan.warnings.slice(0, 1)], keptViews);
+    return readWithout(text, [...errors, ...plan.warnings.slice(0, 1)], viewStarts);
   const added = upsertRecords(start, { records: plan.drawn, kinds: kindDirectory });
   const design = added.ok ? withGuesses(plan.stored ?? start, added.value) : start;
   const mentions = parsed.nodes.flatMap((each, index) => {

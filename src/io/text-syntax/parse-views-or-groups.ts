@@ -14,16 +14,16 @@ import { findMember } from "./plan-views.ts";
 /**
  * Parses a text in which a block such as "view layer { web, templates }" is a group if it introduces a component. A
  * block that names one of the design's views stays a view.
- * @param keptViews the offsets of other blocks that stay views
+ * @param viewStarts the offsets of other blocks that stay views
  */
-export function parseViewsOrGroups(text: string, design?: Design, keptViews: readonly number[] = []): ParsedText {
+export function parseViewsOrGroups(text: string, design?: Design, viewStarts: readonly number[] = []): ParsedText {
   const parsed = parseStatements(text, design);
   if (parsed.views === undefined) return parsed;
   const before = design ?? emptyDesign();
   const viewNames = new Set(Array.from(before.views.values(), nameKeyOf));
   const names = new Set([...before.nodes.values(), ...parsed.nodes].map(nameKeyOf));
   const candidates = parsed.views
-    .filter((block) => canBeGroup(block) && !viewNames.has(nameKeyOf(block)) && !keptViews.includes(block.at.from))
+    .filter((block) => canBeGroup(block) && !viewNames.has(nameKeyOf(block)) && !viewStarts.includes(block.at.from))
     .filter(({ members }) => members.some((member) => !names.has(normalizeForSearch(member.name))));
   if (candidates.length === 0) return parsed;
 

@@ -11,8 +11,8 @@ import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
 import { dedicatedTier } from "#src/core/inference/names/preset-for-name.ts";
 import {
-  capitalizeWords,
   findKindByName,
+  normalizeCase,
   normalizeSpelling,
   recognizeName,
   suggestKnownName,
@@ -117,7 +117,7 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
     const kind = catalog.get(type.kind);
     const product = kind && (title ? productOfPreset(title, kind) : productsInName(typeText.text, kind)[0]);
     const isOwnWord = !isQuoted && rulesOutProduct(name, typeText.text);
-    return { name: isOwnWord ? capitalizeWords(name) : own.name, ...type, product, isExplicit: true };
+    return { name: isOwnWord ? normalizeCase(name) : own.name, ...type, product, isExplicit: true };
   }
   const presetId = suggestPresetId(typeText.text);
   const isKnownWord = findKindByName(typeText.text) !== null || deploymentWord.test(typeText.text);

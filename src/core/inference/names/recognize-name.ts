@@ -90,11 +90,11 @@ function spell(text: string): string {
   const whole = findSpelling(normalizeForSearch(text), true);
   const isShort = text.length <= 3 && /^\p{Lu}\p{Ll}*$/u.test(text);
   if (whole !== null && (!hasCapital(text) || isShort)) return capitalize(whole, text);
-  return capitalizeWords(text);
+  return normalizeCase(text);
 }
 
 /** Like `normalizeSpelling`, but changes only the case. */
-export function capitalizeWords(text: string): string {
+export function normalizeCase(text: string): string {
   const typed = text.split(" ");
   const phrases: string[] = [];
   for (let start = 0; start < typed.length; ) {
