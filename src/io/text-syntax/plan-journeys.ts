@@ -72,6 +72,8 @@ export class JourneyPlanner {
     const isShare = (each: Journey): boolean =>
       !each.route && (each.operation ?? "read") === block.operation && !this.#blocks.has(each.id);
     const share = hasLoad ? undefined : journeysFrom(draft, source.id).find(isShare);
+    if (!hasLoad && !block.isExact && (existing ?? share) === undefined)
+      this.#warn({ at, text: `${name} has no rate. Add one to its header, as in “writes 60/s”, or to its source.` });
     let journey: Journey = existing ?? {
       ...share,
       id: share?.id ?? draft.newId(name, "journey"),

@@ -16,7 +16,7 @@ function rateOf({ amounts, fact }: HeaderItem): ParsedRate | undefined {
   return isRate ? { operation: "read", perSecond, isTotal: true } : amounts?.rates?.[0];
 }
 
-/** Of an average and a peak, only the peak counts. "peak" can stand between them, so the higher rate is the peak. */
+/** A peak replaces an average. "peak" can appear between the two, so the higher rate is the peak. */
 function pickRate(items: readonly HeaderItem[]): { rate: ParsedRate | undefined; unused: readonly HeaderItem[] } {
   const rates = items.flatMap((item) => rateOf(item) ?? []);
   const [first, second] = rates;
@@ -74,8 +74,8 @@ export function toHeaderValues(items: readonly HeaderItem[], at: TextRange): Hea
   // "60 orders/s" only suggests writes, but "writes 60/s" states them.
   const rateItem = items.find(rateOf);
   const rateOperation = rateItem && !rateOf(rateItem)?.isTotal ? rateOf(rateItem)?.operation : undefined;
-  const isStatedInRate = /read|write/i.test(rateItem?.text ?? "");
-  const operation = isStatedInRate ? rateOperation : (facts.get("operation") ?? rateOperation);
+  const isSetInRate = /read|write/i.test(rateItem?.text ?? "");
+  const operation = isSetInRate ? rateOperation : (facts.get("operation") ?? rateOperation);
   unknown.push(...items.filter(({ fact }) => fact?.[0] === "operation" && fact[1] !== operation));
   facts.delete("operation");
   const users = takeNumber(facts, "users", (count) => Number.isInteger(count) && count > 0);

@@ -19,9 +19,9 @@ function readField(text: string): HeaderItem | null {
 }
 
 /** Matches "key: value" and "… trait". Only a number can have a second word, which is its unit. */
-const fieldSuffixes: readonly Suffix<HeaderItem>[] = [3, 2, 1, 0].map((moreWords) =>
+const fieldSuffixes: readonly Suffix<HeaderItem>[] = [3, 2, 1, 0].map((extraCount) =>
   suffix(
-    String.raw`[a-z]+(?:\s[a-z]+){${moreWords}}(?:\strait|\s?[:=]\s?(?:\d[^\s:]*(?<!,)\s)?[^\s:]+)`,
+    String.raw`[a-z]+(?:\s[a-z]+){${extraCount}}(?:\strait|\s?[:=]\s?(?:\d[^\s:]*(?<!,)\s)?[^\s:]+)`,
     (_groups, _before, { text }) => readField(text),
   ),
 );
@@ -56,10 +56,10 @@ const itemSuffixes: readonly Suffix<HeaderItem>[] = [
 const jsonField = /(?<=^|[\s,])((?:[a-z]{1,30} ){0,3}[a-z]{1,30}: (?:\{[^{}]{0,8000}\}|\[[^[\]]{0,8000}\]))/i;
 
 /** Keeps parsing linear. Only JSON makes a header longer. */
-const maxWordsLength = 1000;
+const maxTextLength = 1000;
 
-function readWords(text: string): readonly HeaderItem[] {
-  if (text.length > maxWordsLength) return [{ text }];
+function readPhrases(text: string): readonly HeaderItem[] {
+  if (text.length > maxTextLength) return [{ text }];
   const reversed: HeaderItem[] = [];
   // Without hyphens, "writes" would belong to a rate that follows.
   let head = text.replace(/read your writes/gi, "read-your-writes").replace(/[()]|(?<!\d),|,(?!\d)/g, ", ");
@@ -77,14 +77,16 @@ function readWords(text: string): readonly HeaderItem[] {
 function readJsonField(text: string): readonly HeaderItem[] {
   for (const { index } of text.slice(0, text.indexOf(":")).matchAll(/\S+/g)) {
     const field = readField(text.slice(index));
-    if (field !== null) return [...readWords(text.slice(0, index)), field];
+    if (field !== null) return [...readPhrases(text.slice(0, index)), field];
   }
   return [{ text }];
 }
 
 /** Reads a header's values, in any order and with or without commas. */
 export function readHeaderItems(text: string): readonly HeaderItem[] {
-  return text.split(jsonField).flatMap((part, index) => (index % 2 === 0 ? readWords(part) : readJsonField(part)));
+  return text
+    .split(jsonField)
+    .flatMap((segment, index) => (index % 2 === 0 ? readPhrases(segment) : readJsonField(segment)));
 }
 
 function isLoad({ amounts, fact }: HeaderItem): boolean {
@@ -116,7 +118,7 @@ const numberSuffixes: readonly Suffix<HeaderItem>[] = [...phraseSuffixes, ...amo
 
 /** Returns the offset of the last run of amounts that has a load, or null if there's none. */
 function findLoad(text: string): number | null {
-  const spaced = text.slice(0, maxWordsLength).replace(/[()]/g, " ");
+  const spaced = text.slice(0, maxTextLength).replace(/[()]/g, " ");
   for (const { index } of [...spaced.matchAll(/[^\s,](?=,?\s|,?$)/g)].reverse()) {
     const { values, rest } = readSuffixes(spaced.slice(0, index + 1), numberSuffixes);
     if (values.some(isLoad)) return rest + Number(text.charAt(rest) === ")");

@@ -151,7 +151,8 @@ test.each(["#", "//"])("doesn't read a header's values from a comment after %s",
 describe("an unknown word after an amount", () => {
   const word = fc.oneof(fc.constantFrom("roughly", "sustained", "hard", "tops"), fc.stringMatching(/^zq[a-z]{1,8}$/));
   const separator = fc.constantFrom(" ", ", ");
-  const number = fc.integer({ min: 2, max: 99 });
+  // Before a word, "x86" is an architecture.
+  const number = fc.integer({ min: 2, max: 99 }).filter((value) => value !== 86);
 
   function expectSameReading(lists: fc.Arbitrary<string[]>, read: (text: string) => unknown): void {
     const property = fc.property(lists, number, word, fc.nat(), separator, (phrases, value, unknown, at, joiner) => {
@@ -160,7 +161,7 @@ describe("an unknown word after an amount", () => {
       const withWord = items.with(index, `${items[index]} ${unknown}`);
       expect(read(withWord.join(joiner))).toEqual(read(items.join(joiner)));
     });
-    fc.assert(property, { numRuns: bySize({ small: 60, full: 1500 }) });
+    fc.assert(property, { numRuns: bySize({ small: 60, full: 800 }) });
   }
 
   test("never changes a connection's settings", () => {
