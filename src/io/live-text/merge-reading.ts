@@ -4,6 +4,7 @@ import { applyChange, diffDesigns, type TableChange } from "#src/core/design/cha
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { removeOutdatedTitles } from "#src/core/design/commands/remove-outdated-titles.ts";
 import { reparentItem } from "#src/core/design/commands/reparent-item.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";
@@ -14,7 +15,6 @@ import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
-import { removeOutdatedTitles } from "#src/core/design/text/remove-outdated-titles.ts";
 import { clearReplacedRates } from "#src/core/editing/journeys/clear-unread.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";

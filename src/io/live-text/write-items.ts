@@ -3,8 +3,8 @@ import { mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type Facts, writeFact, writeJson, writeValue } from "../text-syntax/declarations/record-facts.ts";
 import type { PairField } from "../text-syntax/facts/setting-pairs.ts";
+import { writePhrase } from "../text-syntax/facts/text-phrase.ts";
 import { callPhrases } from "../text-syntax/phrases/call-phrases.ts";
-import { writePhrase } from "../text-syntax/phrases/text-phrase.ts";
 import { componentPhrases } from "../text-syntax/read-amounts.ts";
 import type { PhraseWording } from "../text-syntax/read-suffixes.ts";
 

@@ -22,12 +22,12 @@ import {
 import { Draft } from "../text-syntax/design-draft.ts";
 import { canReplicate } from "../text-syntax/edge-roles.ts";
 import { planDesignFacts } from "../text-syntax/facts/design-facts.ts";
+import { writePhrase } from "../text-syntax/facts/text-phrase.ts";
 import { baseNameOf, nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { parseTextSyntax } from "../text-syntax/parse-text-syntax.ts";
 import type { ParsedEndpoint } from "../text-syntax/parsed-text.ts";
 import { callPhrases } from "../text-syntax/phrases/call-phrases.ts";
 import { journeyPhrases } from "../text-syntax/phrases/journey-phrases.ts";
-import { writePhrase } from "../text-syntax/phrases/text-phrase.ts";
 import { withAmounts } from "../text-syntax/plan-settings.ts";
 import { encodeLineBreaks, quoteText } from "../text-syntax/quoted-text.ts";
 import { commentMark } from "../text-syntax/tokens.ts";

@@ -2,6 +2,7 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { factSuffixes, operationSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";
+import { worded } from "./facts/text-phrase.ts";
 import {
   count,
   duration,
@@ -15,7 +16,6 @@ import {
   toMs,
 } from "./facts/value-patterns.ts";
 import type { Amounts, Fact } from "./parsed-text.ts";
-import { worded } from "./phrases/text-phrase.ts";
 import { maxPhraseLength, type PhraseWording, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 

@@ -3,8 +3,8 @@ import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { ascending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { writePhrase } from "./facts/text-phrase.ts";
 import { journeyPhrases } from "./phrases/journey-phrases.ts";
-import { writePhrase } from "./phrases/text-phrase.ts";
 import { quoteText } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
 

@@ -1,11 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { omit, put, withField } from "#src/core/design/commands/command-result.ts";
+import { removeOutdatedTitles } from "#src/core/design/commands/remove-outdated-titles.ts";
+import { renameDefaultJourneys } from "#src/core/design/commands/rename-default-journeys.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
-import { removeOutdatedTitles } from "#src/core/design/text/remove-outdated-titles.ts";
-import { renameDefaultJourneys } from "#src/core/design/text/rename-default-journeys.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
 import { clearReplacedRates } from "./clear-unread.ts";

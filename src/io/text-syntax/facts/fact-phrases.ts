@@ -6,9 +6,9 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, digits, integer, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts } from "../parsed-text.ts";
-import { type TextPhrase, worded } from "../phrases/text-phrase.ts";
 import { connector, type PhraseWording, type Suffix, suffix } from "../read-suffixes.ts";
 import { readHosting, readMachine } from "./read-machine.ts";
+import { type TextPhrase, worded } from "./text-phrase.ts";
 import { duration, isCountAfter, numberNames, percent, period, toCount, toMs } from "./value-patterns.ts";
 
 type Groups = readonly (string | undefined)[];

@@ -1,11 +1,11 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { sizePhrases } from "../facts/fact-phrases.ts";
+import { fixedPhrase, type TextPhrase } from "../facts/text-phrase.ts";
 import { percent } from "../facts/value-patterns.ts";
 import type { Amounts } from "../parsed-text.ts";
 import { retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
 import { suffix } from "../read-suffixes.ts";
-import { fixedPhrase, type TextPhrase } from "./text-phrase.ts";
 
 type CallPhrase = TextPhrase<Settings | Amounts>;
 

@@ -1,9 +1,9 @@
 import { priorities, type Settings } from "#src/core/design/document.ts";
 import { amountOf } from "#src/core/util/amounts/read-number.ts";
+import { fixedPhrase, type TextPhrase } from "../facts/text-phrase.ts";
 import { duration, toMs } from "../facts/value-patterns.ts";
 import { labeledSuffixes, rateNumber } from "../read-amounts.ts";
 import { suffix } from "../read-suffixes.ts";
-import { fixedPhrase, type TextPhrase } from "./text-phrase.ts";
 
 /** Defines "priority: high", which can also be written "high priority". */
 function choicePhrase(key: string, value: string, meaning: string, ...otherSpellings: readonly string[]): TextPhrase {

@@ -1,5 +1,5 @@
-import { mapRecords, omit } from "../commands/command-result.ts";
 import type { Design } from "../document.ts";
+import { mapRecords, omit } from "./command-result.ts";
 
 /** An accepted risk stores its title only to make the file readable. Drops the titles with a name that an edit removed. */
 export function removeOutdatedTitles(before: Design, after: Design): Design {

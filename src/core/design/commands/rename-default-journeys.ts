@@ -1,7 +1,7 @@
-import { mapRecords } from "../commands/command-result.ts";
 import type { Design } from "../document.ts";
 import { limits } from "../limits.ts";
 import { namesIn, nodeName, unusedName } from "../names.ts";
+import { mapRecords } from "./command-result.ts";
 
 const defaultEnding = /: (?:reads|writes)(?: \d{1,3})?$/;
 
