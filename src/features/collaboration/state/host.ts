@@ -79,6 +79,8 @@ export function startHost(options: HostOptions): Host {
   const roster = createStore<Roster>(() => ({ people: [], me: 0 }));
   const guestRecords = keyBy(storedGuests, (saveGuest) => saveGuest.number);
   const entries: ChangeLogEntry[] = [];
+  /** The members who have received the design since they last connected. */
+  const syncedMembers = new Set<string>();
   let revision = 0;
   if (guestRecords.size > 0) session.enableCollaboration(sharedUndo, "");
 
@@ -119,7 +121,15 @@ export function startHost(options: HostOptions): Host {
     revision += 1;
     const entry = { revision, by, number, change };
     if (entries.push(entry) > maxRetainedChanges) entries.shift();
-    if (!isReadOnly()) channel.send({ type: "changed", epoch, entry });
+    if (!isReadOnly()) sendChange({ type: "changed", epoch, entry });
+  }
+
+  /** A change holds what it deletes, and can be older than the arrival of a member who still waits for the design. */
+  function sendChange(message: SyncMessageOf<"changed">): void {
+    const members = idsOf(otherMembersOf(transport));
+    const recipients = members.filter((id) => syncedMembers.has(id));
+    if (recipients.length === members.length) channel.send(message);
+    else for (const to of recipients) channel.send(message, { to });
   }
 
   function handleHello(hello: SyncMessageOf<"hello">, member: string): void {
@@ -141,6 +151,7 @@ export function startHost(options: HostOptions): Host {
     broadcastRoster();
     function send(outgoing: Design): void {
       publish(outgoing);
+      syncedMembers.add(member);
       const snapshot = designToValue(outgoing);
       const missed = entries.filter((entry) => entry.revision > hello.revision);
       const isComplete = hello.epoch === epoch && hello.revision + missed.length === revision;
@@ -188,7 +199,10 @@ export function startHost(options: HostOptions): Host {
     session.store.subscribe(
       ({ saveState }, before) => before.saveState.state === "read-only" && saveState !== before.saveState && announce(),
     ),
-    transport.onMemberConnected(({ id }) => announce(id)),
+    transport.onMemberConnected(({ id }) => {
+      syncedMembers.delete(id);
+      announce(id);
+    }),
     transport.onState(broadcastRoster),
     outbox.close,
   ];

@@ -11,6 +11,7 @@ import { testRoom } from "#tests/support/collaboration/transport.ts";
 import { followSession, openSession } from "#tests/support/editor/session.ts";
 import { startGuest } from "./guest.ts";
 import { startHost } from "./host.ts";
+import { syncChannel } from "./transport.ts";
 
 const kept = "users 10/s -> shop # front door";
 const text = `${kept}\nshop -> falcon # secret`;
@@ -38,10 +39,12 @@ function openRoom(getWording: Session["currentWording"] = async (design) => curr
     await new Promise((resolve) => setTimeout(resolve));
     room.deliverAll();
   }
-  async function join(name: string): Promise<Session> {
+  async function join(name: string, received: unknown[] = []): Promise<Session> {
     const { session } = followSession(emptyDesign(), "Joining");
     const access = { canHost: () => true, describeAccess: () => "" };
-    startGuest({ session, transport: room.createTransport(name), kinds, name, token: name, ...access });
+    const guestTransport = room.createTransport(name);
+    syncChannel(guestTransport).listen((message) => received.push(message));
+    startGuest({ session, transport: guestTransport, kinds, name, token: name, ...access });
     room.connect(name);
     await settle();
     return session;
@@ -96,4 +99,23 @@ test("a guest gets the design without wording if the worker fails", async () => 
   const { join } = openRoom(() => Promise.reject(new Error("stopped")));
   const design = (await join("guest")).getDesign();
   expect([design.nodes.size, design.text]).toEqual([3, undefined]);
+});
+
+test("a guest who joins while a deletion waits for the wording doesn't get what it deletes", async () => {
+  let worker = Promise.resolve();
+  let finish = (): void => {};
+  const { host, settle, join } = openRoom((design) => worker.then(() => currentWording(design)));
+  const early = await join("early");
+  worker = new Promise((resolve) => {
+    finish = resolve;
+  });
+  type(host, kept);
+  const received: unknown[] = [];
+  const late = await join("late", received);
+  host.run("Rename", renameNode, { id: "shop", name: "Store" });
+  finish();
+  await settle();
+  for (const guest of [early, late]) expect(textOf(guest)).toBe(kept.replace("shop", "Store"));
+  expect(JSON.stringify(received)).toContain("Store");
+  expect(JSON.stringify(received)).not.toMatch(/falcon|secret/i);
 });
