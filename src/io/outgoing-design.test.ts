@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
+import { removeEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -95,4 +96,18 @@ test("a table in a view loses the rows of deleted endpoints", () => {
   const table = { id: "table", type: "text", shows: "endpoints", text: "| GET /secret |" } as const;
   const views = indexById([{ id: "view", annotations: [table] }]);
   expect(printOutgoingDesign({ ...shop, views })).not.toContain("secret");
+});
+
+test("a view's table goes with its entity, also in a design that was saved with the table", () => {
+  const position = { x: 0, y: 0 };
+  const table = { id: "table", type: "text", position, shows: "entity", of: "e1", text: "| Osprey |" } as const;
+  const note = { id: "note", type: "text", position, text: "Kept" } as const;
+  const design: Design = {
+    ...shop,
+    entities: indexById([{ id: "e1", name: "Osprey" }]),
+    views: indexById([{ id: "data", annotations: [table, note] }]),
+  };
+  expect(outgoingDesign(design).views.get("data")?.annotations).toHaveLength(2);
+  expect(applyCommand(design, removeEntity, { id: "e1" }).views.get("data")?.annotations).toEqual([note]);
+  expect(printOutgoingDesign({ ...design, entities: new Map() })).not.toContain("Osprey");
 });

@@ -4,6 +4,7 @@ import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Decision, Design, Table } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
+import { pruneViewTables } from "#src/core/design/optional-links.ts";
 import { type StoredText, textField } from "#src/core/design/text/stored-text.ts";
 import { allAnnotations, type View } from "#src/core/design/views/view.ts";
 import { maskImportHistory } from "./import/mask-import-history.ts";
@@ -21,7 +22,7 @@ export function outgoingDesign(stored: Design, wording?: StoredText): Design {
     ...textField(wording),
     annotations: mapRecords(design.annotations, (annotation) => withCurrentRows(stored, annotation)),
     decisions: filterTable(design.decisions, (decision) => hasSubjects(design, decision)),
-    views: mapRecords(design.views, (view) => withCurrentTables(stored, view)),
+    views: mapRecords(pruneViewTables(design).views, (view) => withCurrentTables(stored, view)),
     images: filterTable(design.images, ({ id }) => usedImages.has(id)),
   };
 }

@@ -2,7 +2,7 @@ import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { detachArrowEnds } from "./annotations.ts";
 import { mapRecords, withField } from "./commands/command-result.ts";
 import type { Annotation, Design, Table } from "./document.ts";
-import { pruneViews } from "./prune-views.ts";
+import { layoutOf, pruneViews, withViewFields } from "./prune-views.ts";
 import { withoutBrokenCalls } from "./route.ts";
 
 export type LinkedTable = "nodes" | "journeys" | "entities";
@@ -19,10 +19,20 @@ export const optionalLinks = {
 
 /** Clears the references from routes, entities, endpoints, and views to deleted records. Unchanged values keep their identity. */
 export function clearBrokenLinks(edited: Design): Design {
-  const design = withoutOrphanTables(withoutBrokenCalls(pruneViews(edited)));
+  const design = withoutOrphanTables(withoutBrokenCalls(pruneViewTables(pruneViews(edited))));
   const entities = clearInTable(design, design.entities, optionalLinks.entities);
   const endpoints = clearInTable(design, design.endpoints, optionalLinks.endpoints);
   return entities === design.entities && endpoints === design.endpoints ? design : { ...design, entities, endpoints };
+}
+
+/** Removes the tables of deleted entities and journeys from every view. */
+export function pruneViewTables(design: Design): Design {
+  const views = mapRecords(design.views, (view) => {
+    if (!view.annotations?.some(({ shows }) => shows)) return view;
+    const { annotations } = withoutOrphanTables(layoutOf(design, view));
+    return withViewFields(view, { annotations: [...annotations.values()] });
+  });
+  return views === design.views ? design : { ...design, views };
 }
 
 /** Removes the canvas tables of deleted entities and journeys, and detaches their arrows. */
