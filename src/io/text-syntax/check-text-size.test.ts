@@ -48,3 +48,11 @@ test("points to a line that's too long to store", () => {
   const text = `api\n${"a".repeat(limits.textFieldLength + 1)}`;
   expect([checkTextSize(text), checkTextSize(text, true)?.at.from]).toEqual([null, 4]);
 });
+
+test("refuses far too many components without parsing, at the first extra one", () => {
+  const chain = (length: number): string => Array.from({ length }, (_, n) => `svc${n} -> svc${n + 1}\n`).join("");
+  const longest = chain(limits.nodes - 1);
+  const message = "There are too many new components.";
+  expect(checkTextSize(chain(49_000))).toMatchObject({ message, at: { from: longest.length } });
+  expect(checkTextSize(longest.repeat(9))).toBeNull();
+});

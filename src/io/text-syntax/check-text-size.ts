@@ -1,5 +1,6 @@
-import { limits } from "#src/core/design/limits.ts";
+import { limits, overLimit } from "#src/core/design/limits.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { designHeader } from "./declarations/parse-declarations.ts";
 import type { TextError } from "./parsed-text.ts";
 
@@ -13,6 +14,7 @@ const maxExportArrows = limits.values / 2;
 
 const lineBreak = /\r\n?|\n/g;
 const item = /[^\s,;{}|<>→←↔⇢⇒][^\r\n,;{}|<>→←↔⇢⇒]*/g;
+const plainCall = /^[ \t]{0,16}([a-z][\w-]{0,63}) ?[-~]> ?(?:([a-z][\w-]{0,63})$)?/gim;
 const indentedLine = /^[ \t].*\r?\n/gm;
 const longLine = new RegExp(`(?<![^\\n])[^\\n]{${limits.textFieldLength + 1}}`);
 
@@ -29,7 +31,21 @@ export function checkTextSize(text: string, isStored = false): TextError | null 
 function checkSketch(text: string): TextError | null {
   if (hasMoreThan(limits.textLines - 1, lineBreak, text)) return tooMany(limits.textLines, "lines");
   if (text.length > maxSketchLength) return tooMany(maxSketchLength, "characters");
-  return hasMoreThan(maxSketchItems, item, text) ? tooMany(maxSketchItems, "names and values") : null;
+  if (hasMoreThan(maxSketchItems, item, text)) return tooMany(maxSketchItems, "names and values");
+  return checkNameCount(text);
+}
+
+/** Counts only the names that need no parsing. Two names can mean one component, so the planner decides a close case. */
+function checkNameCount(text: string): TextError | null {
+  const names = new Set<string>();
+  let offset = 0;
+  for (const { 1: caller = "", 2: callee = caller, index } of text.matchAll(plainCall)) {
+    if (names.size <= limits.nodes) offset = index;
+    names.add(normalizeForSearch(caller)).add(normalizeForSearch(callee));
+    if (names.size > 2 * limits.nodes)
+      return { ...overLimit(limits.nodes, "new components"), at: { from: offset, to: offset } };
+  }
+  return null;
 }
 
 /** An export can need an indented line for each of a design's values. Its other lines are a sketch. */
