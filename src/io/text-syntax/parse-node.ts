@@ -5,10 +5,11 @@ import { Cursor } from "./cursor.ts";
 import { isClientName, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
 import { locateFacts, readLeadingFacts, splitName, subjectOf } from "./facts/split-name.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
+import { type SplitHedges, splitHedges } from "./phrases/split-hedges.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
-import { mergeAmounts, readCountBefore } from "./read-amounts.ts";
+import { mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
-import { findUnknownAmount } from "./unknown-amount.ts";
+import { findUnknownAmount, unknownValue } from "./unknown-amount.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
 
 export type ParsedNodeFields = Omit<ParsedNode, "parentIndex" | "isGroup">;
@@ -82,17 +83,31 @@ function skipName(cursor: Cursor, context: ParseContext | null): readonly TextRa
   return pairs;
 }
 
+/** Unlike a count or a share, this amount doesn't precede a name. */
+const startsWithHitRatio = /^(?:\S{1,8} ?% )?hit (?:rate|ratio)\b/i;
+
 /** Returns true for the text after the comma in "users 5k/s, 90% reads overall", but not in "users 5k/s, 9/s admins". */
 function describesPrevious(text: string, { previous, continuesAmounts, followsList }: ParseContext): boolean {
   if (previous === undefined) return false;
   const hasRate = statesTraffic(previous);
   const endsInAmounts = (hasRate || continuesAmounts) && previous.at.from === previous.span?.from;
-  if (!endsInAmounts && !followsList) return false;
+  if (!endsInAmounts && !followsList && !startsWithHitRatio.test(text)) return false;
   const { amounts, rest, leftovers } = scanAmounts(text, { subject: previous.name, followsName: true, hasRate }, true);
   if (rest > 0 || (!followsList && (amounts.instances ?? amounts.facts) !== undefined)) return false;
   const words = leftovers.map(({ from, to }) => text.slice(from, to)).join(" ");
   if (words === "") return amounts.readFraction !== undefined;
   return !/[^su]s$|\)$/i.test(words) && recognizeName(words).kind === null;
+}
+
+/** Returns null unless the text after a comma has only amounts and words that qualify them, as in "roughly x3". */
+function readHedgedAmounts(text: string, context: ParseContext | null): SplitHedges | null {
+  if (context?.previous === undefined) return null;
+  const split = splitHedges(text);
+  if (split.hedges.length === 0 || split.plain.trim() === "") return null;
+  const readsAsAmounts = (words: string): boolean =>
+    readAmounts(words, context.continuesAmounts).rest === 0 || describesPrevious(words, context);
+  // In "up to 100/s", the words are part of the amount.
+  return !readsAsAmounts(text) && readsAsAmounts(split.plain) ? split : null;
 }
 
 const bareRate = new RegExp(String.raw`^[<>≤≥=]?\s?${digits}\s?[km]?(?:\s?(?:req\w*|[rq]\w\w?))?$`, "i");
@@ -121,8 +136,11 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const from = cursor.offset;
   const pairs = skipName(cursor, context);
   const isSentence = context !== null && (context.isSentence || matchVerb(cursor) !== null);
-  const rawText = isSentence ? text.slice(from, cursor.offset).replace(/\.\s?$/, "") : text.slice(from, cursor.offset);
-  if (inQuotes === null && decodeLineBreaks(rawText).trim() === "") return null;
+  const fullText = isSentence ? text.slice(from, cursor.offset).replace(/\.\s?$/, "") : text.slice(from, cursor.offset);
+  if (inQuotes === null && decodeLineBreaks(fullText).trim() === "") return null;
+  const hedged = inQuotes === null ? readHedgedAmounts(fullText, context) : null;
+  const rawText = hedged?.plain ?? fullText;
+  const ignored = hedged?.hedges.map((hedge) => unknownValue(hedge.text, from + hedge.offset)) ?? [];
 
   const isContinued = inQuotes === null && context !== null && describesPrevious(rawText, context);
   const { rest, typeText, nameEnd, ...split } = splitName(rawText, from, pairs, {
@@ -147,8 +165,8 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const unknown = findUnknownAmount(rawText.slice(nameFrom, rest), from + nameFrom, "it stays in the name");
   return {
     component: {
-      at: at.to > at.from ? at : { from: start, to: from + rawText.trimEnd().length },
-      span: { from: start, to: from + rawText.trimEnd().length },
+      at: at.to > at.from ? at : { from: start, to: from + fullText.trimEnd().length },
+      span: { from: start, to: from + fullText.trimEnd().length },
       name: inQuotes === null ? plain : joinNonEmpty([inQuotes, plain], " "),
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,
@@ -158,7 +176,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
       ...amounts,
     },
     amounts,
-    warnings: [...unknown, ...split.warnings].map((warning) =>
+    warnings: [...ignored, ...unknown, ...split.warnings].map((warning) =>
       !statesTraffic(amounts) && isMeantAsRate(text, start, warning.at) ? { ...warning, losesRate: true } : warning,
     ),
   };

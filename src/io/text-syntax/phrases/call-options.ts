@@ -9,6 +9,7 @@ import { readAmounts, readCountBefore, retrySuffixes, timeoutSuffixes } from "..
 import { readSuffixes, type Suffix, suffix, wordEnds } from "../read-suffixes.ts";
 import { startsWithUnit } from "../unknown-amount.ts";
 import { callPhrases } from "./call-phrases.ts";
+import { splitHedges } from "./split-hedges.ts";
 
 /** "key: value" precedes most phrases, because its value can look like one, as in "retry budget: 10%". */
 const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
@@ -140,6 +141,9 @@ export function extractOptions(text: string, typed: CallOptions | null): SplitLa
  */
 export function splitLeadingOptions(text: string): { readonly options: string; readonly unknown: string } | null {
   if (text.length > limits.labelLength) return null;
+  const { plain, hedges } = splitHedges(text);
+  const hedged = hedges.length === 0 ? null : parseCallOptions(plain.replace(/\s+/g, " "));
+  if (hedged !== null) return { options: hedged.text, unknown: hedges.map((each) => each.text).join(" ") };
   const end = wordEnds(text).find((each) => parseCallOptions(text.slice(0, each)) !== null);
   if (end === undefined) return null;
   const head = text.slice(0, end);

@@ -5,6 +5,7 @@ import type { Amounts, ExactFact } from "../parsed-text.ts";
 import { commonSuffixes } from "../read-amounts.ts";
 import { readSuffixes, type Suffix, suffix } from "../read-suffixes.ts";
 import { journeyPhrases } from "./journey-phrases.ts";
+import { splitHedges } from "./split-hedges.ts";
 
 /** One phrase of a journey's header, or a word that has neither `amounts` nor a `fact`. */
 export interface HeaderItem {
@@ -97,12 +98,22 @@ export function isKnown({ amounts, fact }: HeaderItem): boolean {
   return (amounts ?? fact) !== undefined;
 }
 
+/** Returns true for "about 100/s" and "mostly writes 100/s", but not for "about us 100/s". */
+function startsWithHedge(items: readonly HeaderItem[]): boolean {
+  const count = items.findIndex(isKnown);
+  if (count <= 0) return false;
+  const words = items.slice(0, count).map(({ text }) => text);
+  const rest = splitHedges(words.join(" ")).plain.trim();
+  return (rest === "" || rest === "about") && startsValues(items.slice(count));
+}
+
 /** Whether the items after a colon are values, and not more of a name such as "Feed: read posts" or "Sale: 50% off". */
 function startsValues(items: readonly HeaderItem[]): boolean {
   const [first] = items;
   if (first === undefined) return true;
   const load = items.findIndex(isLoad);
   if (items[load - 1]?.text.endsWith(":")) return false;
+  if (startsWithHedge(items)) return true;
   const isSlo = (first.amounts?.latencyTargets ?? first.amounts?.availability) !== undefined;
   const isOrdinary = /^(?:read|write)$/i.test(first.text) || (first.amounts && !isSlo);
   return isLoad(first) || items.slice(0, isOrdinary ? 2 : 1).every(isKnown);
