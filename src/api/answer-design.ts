@@ -7,7 +7,7 @@ import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { DesignError } from "./design-error.ts";
 import { outagesWithAnswer } from "./options.ts";
 import { parseQuestion } from "./parse-question.ts";
-import { whatIfFormat } from "./results.ts";
+import { whatIfHeader } from "./results.ts";
 import { solveWithoutRisks } from "./solved-state.ts";
 import type { Answered, Consequences, WhatIfOptions } from "./types.ts";
 
@@ -29,9 +29,9 @@ export function* answerDesign(design: Design, options: WhatIfOptions): Generator
 
 /** Adds the fields that `what-if --json` has without a question. They describe the unchanged design. */
 export function* withOutages(
-  { state: { analysis, catalog, report }, ...answered }: AnsweredDesign,
+  { state: { design, analysis, catalog, report }, ...answered }: AnsweredDesign,
   { first = outagesWithAnswer }: WhatIfOptions,
 ): Generator<Progress, Consequences & Answered, undefined> {
   const outages = yield* assessOutages(analysis, catalog, { load: report.load, withSpared: true, first, report });
-  return { ...whatIfFormat, ...answered, ...outages };
+  return { ...whatIfHeader(design), ...answered, ...outages };
 }

@@ -25,7 +25,7 @@ import { hasQuestion } from "./parse-question.ts";
 import { prepareWithScenario } from "./prepare.ts";
 import { printDesign } from "./print-design.ts";
 import { recordReadWarnings } from "./read-warnings.ts";
-import { planFormat, reportContextOf, whatIfFormat } from "./results.ts";
+import { planFormat, reportContextOf, whatIfHeader } from "./results.ts";
 import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
 import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
@@ -77,7 +77,7 @@ export const whatIf: typeof Promised.whatIf = (file, options = {}) => {
   if (hasQuestion(options)) return runToEnd(withOutages(runToEnd(answerDesign(design, options)), options));
   const { load = 1, scenario, first = Number.POSITIVE_INFINITY } = options;
   const prepared = unwrapOrThrow(prepareWithScenario(design, scenario));
-  return { ...whatIfFormat, ...consequencesOf(prepared, catalog, { load, first, withSpared: true }) };
+  return { ...whatIfHeader(design), ...consequencesOf(prepared, catalog, { load, first, withSpared: true }) };
 };
 
 export function plan(

@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { type Calibration, calibrate } from "#src/core/calibration/calibrate.ts";
 import { defaultTargetOf, measuredTargetsOf } from "#src/core/calibration/targets.ts";
+import { unreadField } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import {
   type Measurement,
@@ -8,6 +9,7 @@ import {
   measurementsOf,
   targetRecordOf,
 } from "#src/core/design/measurements.ts";
+import type { Unread } from "#src/core/results/verdict-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { readLoadTest } from "#src/io/load-tests/read-load-test.ts";
 import { caveatsOf, mergeMeasurements, type NamedRun, toMeasurements } from "#src/io/measurements/to-measurements.ts";
@@ -17,6 +19,7 @@ import type { CalibrateOptions } from "./types.ts";
 export interface CalibrationReport extends Calibration {
   readonly format: "plimsoll-calibration";
   readonly version: 1;
+  readonly unread?: Unread;
   readonly readings: readonly NamedRun[];
   /** The files' caveats, each prefixed with its file's name. */
   readonly caveats: readonly string[];
@@ -58,6 +61,7 @@ export function calibrateDesign(
     report: {
       format: "plimsoll-calibration",
       version: 1,
+      ...unreadField(design),
       ...result.calibration,
       readings,
       caveats: unique(caveats),

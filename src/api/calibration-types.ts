@@ -1,11 +1,13 @@
 // The public API's calibration results. This file ships in the type declarations with result-types.ts.
 
-import type { MeasurementComparison } from "./result-types.ts";
+import type { MeasurementComparison, Verdict } from "./result-types.ts";
 
 /** `refusals` are conclusions that the data can't support, and `caveats` come from the files. */
 export interface Calibration extends Readonly<Record<"refusals" | "notes" | "caveats", readonly string[]>> {
   readonly format: "plimsoll-calibration";
   readonly version: 1;
+  /** Input that the results leave out. If set, `--check` exits with 1. */
+  readonly unread?: Verdict["unread"];
   /** ID of the component that was fitted. */
   readonly adjusted: string | null;
   /** `status` is "calibrated", "estimated", or null. A `value` of null resets the setting. */

@@ -116,8 +116,8 @@ export interface Analysis {
 export interface Verdict {
   /** All input was read, every SLO is met, nothing fails or is unstable, and loops end. If false, `--check` exits with 1. */
   readonly passed: boolean;
-  /** Set if input wasn't read: the paths of local modules and manifests, and the IDs of components with a lost rate. */
-  readonly unread?: Readonly<{ sources: readonly string[]; rates: readonly string[] }>;
+  /** Input that's left out: paths of local modules and manifests, and IDs with a lost rate or traffic that goes nowhere. */
+  readonly unread?: Readonly<{ sources: readonly string[]; rates: readonly string[]; unconnected?: readonly string[] }>;
   /** Demand exceeds a capacity or a vendor quota, or a journey completes no requests. */
   readonly overloaded: boolean;
   /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */

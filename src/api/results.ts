@@ -7,6 +7,7 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { compareAllMeasurements } from "#src/core/calibration/compare-measurements.ts";
 import { loadCurve, type ReportOptions } from "#src/core/compile/analyze.ts";
+import { unreadField } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
@@ -20,10 +21,13 @@ import type { ReportContext } from "#src/io/report/report-context.ts";
 import { scalingOmission } from "#src/io/report/sections/scaling.ts";
 import { unwrapOrThrow } from "./design-error.ts";
 import { solvedStateOf } from "./solved-state.ts";
-import type { Circumstances } from "./types.ts";
+import type { Circumstances, Consequences } from "./types.ts";
 
 export const planFormat = { format: "plimsoll-plan", version: 1 } as const;
-export const whatIfFormat = { format: "plimsoll-what-if", version: 1 } as const;
+
+export function whatIfHeader(design: Design): Pick<Consequences, "format" | "version" | "unread"> {
+  return { format: "plimsoll-what-if", version: 1, ...unreadField(design) };
+}
 
 export function analysisOf(design: Design, circumstances: Circumstances = {}, options?: ReportOptions): AnalysisReport {
   return refinedReport(solvedStateOf(design, circumstances, options));

@@ -9,6 +9,7 @@ import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { verdictBanner } from "#src/io/report/sections/verdict.ts";
+import { whatIf } from "./api.ts";
 import { editDesign } from "./edit-design.ts";
 import { analysisOf } from "./results.ts";
 
@@ -82,4 +83,28 @@ test("a rate in the text pane clears a mark that the text doesn't show", () => {
 test("names a connected client that sends nothing", () => {
   expect(leadOf(sketch("admins 5/s -> api\ncustomers -> api"))).toContain("No traffic comes from Customers.");
   expect(leadOf(sketch("admins 5/s -> api\ncustomers"))).not.toContain("No traffic");
+});
+
+test.each(["fans 1/s -> api", "api -> db", "api 1/s", "fans 1/s -> api\nusers ..> api"])(
+  "fails if a client's traffic goes nowhere beside %j",
+  (rest) => {
+    const design = sketch(`users 5k/s\n${rest}`);
+    expect(leadOf(design)).toMatch(/^Traffic from Users goes nowhere\./);
+    expect(leadOf(design)).not.toContain("Handles");
+    expect(analysisOf(design).verdict).toMatchObject({ passed: false, unread: { unconnected: ["users"] } });
+    expect(findUnread(editDesign(design, { text: "users -> orders service" }).design)).toBeNull();
+  },
+);
+
+test.each(["users 5k/s", "users 5k/s\napi", "users\nfans 1/s -> api", "users 0/s\nfans 1/s -> api"])(
+  "accepts the unconnected client in %j",
+  (text) => {
+    expect(findUnread(sketch(text))).toBeNull();
+  },
+);
+
+test.each([{}, { spike: 2 }])("what-if with %j lists unread input", (options) => {
+  const unreadOf = (design: Design) => whatIf(JSON.parse(printDesignFile(design)), options).unread;
+  expect(unreadOf(open(root))).toEqual({ sources: ["db"], rates: [] });
+  expect(unreadOf(clearUnread(open(root)))).toBeUndefined();
 });

@@ -1,6 +1,10 @@
+import type { Verdict } from "./result-types.ts";
+
 export interface Consequences {
   readonly format: "plimsoll-what-if";
   readonly version: 1;
+  /** Input that the results leave out. If set, `--check` exits with 1. */
+  readonly unread?: Verdict["unread"];
   readonly load: number;
   /** The number of low-traffic outages that `first` excludes. */
   readonly leftOut: number;

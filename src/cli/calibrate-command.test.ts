@@ -40,3 +40,21 @@ test("writes a design whose analysis matches the load test, without the result's
 test("fails the check if the result supports no fit", async () => {
   expect(await calibrateFile(design, [writeResult("errors.jtl", false)], { check: true }, () => {})).toBe(1);
 });
+
+test("fails the check of a good fit if input is unread, and lists that input", async () => {
+  const file = JSON.parse(readFileSync(design, "utf8"));
+  file.nodes[0].unreadSources = ["modules/db"];
+  const path = write("unread.plimsoll.json", JSON.stringify(file));
+  const printed: string[] = [];
+  const print = (text: string) => void printed.push(text);
+  expect(await calibrateFile(path, [writeResult("run.jtl", true)], { check: true, json: true }, print)).toBe(1);
+  expect(JSON.parse(printed.join("")).unread).toEqual({ sources: ["modules/db"], rates: [] });
+});
+
+test("keeps the comments of a file that it calibrates in place", async () => {
+  const text = JSON.stringify(shopFile(), null, 2).replace('"id": "api",', "$& // owned by checkout");
+  const out = write("commented.plimsoll.json", `// Reviewed\n${text}`);
+  await calibrateFile(out, [writeResult("run.jtl", true)], { out, force: true }, () => {});
+  expect(readFileSync(out, "utf8")).toMatch(/^\/\/ Reviewed.*JMeter: run\.jtl.*"api", \/\/ owned by checkout/s);
+  expect(await calibrateFile(out, [], { check: true }, () => {})).toBe(0);
+});

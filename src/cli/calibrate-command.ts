@@ -5,7 +5,6 @@ import { DesignError } from "#src/api/design-error.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { isMatch } from "#src/core/calibration/format-comparison.ts";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
@@ -55,6 +54,6 @@ export async function calibrateFile(
     if (out !== undefined) writeDesign(file, out, printDesign(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
     else print(json ? formatJson(report) : summary);
-    return exitCodeFor(check && (!isFitted || findUnread(original) !== null));
+    return exitCodeFor(check && (!isFitted || report.unread !== undefined));
   });
 }

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { answerDesign, withOutages } from "#src/api/answer-design.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
 import { formatSubject } from "#src/api/prepare.ts";
-import { whatIfFormat } from "#src/api/results.ts";
+import { whatIfHeader } from "#src/api/results.ts";
 import type { WhatIfOptions } from "#src/api/types.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
@@ -75,7 +75,7 @@ function printOutages(file: string, design: Design, options: WhatIfCommandOption
     ...definedFields({ first: options.first }),
   });
   const result = withProgress("Analyzing outages", outages);
-  print(options.json ? formatJson({ ...whatIfFormat, ...result }) : formatSummary(design, result));
+  print(options.json ? formatJson({ ...whatIfHeader(design), ...result }) : formatSummary(design, result));
   const gap = findCheckGap(analysis, result);
   if (options.check && gap !== null) printToStderr(`${file}: --check failed, because ${gap}`);
   return gap !== null || likelyOutages(result).some(({ verdict }) => verdict === "lost");

@@ -44,6 +44,8 @@ export interface Unread {
   readonly sources: readonly string[];
   /** The IDs of the nodes whose typed rate has no effect. */
   readonly rates: readonly string[];
+  /** The IDs of the clients that have traffic and call nothing. Omitted if there are none. */
+  readonly unconnected?: readonly string[];
 }
 
 /**

@@ -18,12 +18,16 @@ export function describeUnread(design: Design): UnreadText | null {
   const hasSources = unread.sources.length > 0;
   const hasRates = unread.rates.length > 0;
   const subject = joinNonEmpty([hasSources && paths, hasRates && `a rate typed for ${names}`], " or ");
+  const clients = formatNameList(nodeNames(design, unread.unconnected ?? []), 2);
+  const hasClients = unread.unconnected !== undefined;
+  const titles = [subject !== "" && `Couldn't read ${subject}.`, hasClients && `Traffic from ${clients} goes nowhere.`];
   const sentences = [
     "The results are incomplete.",
     hasSources && "Import again with the missing files.",
     hasRates && "Retype the rate on a client, as in “users 500/s”.",
+    hasClients && `Connect ${clients} to a component, or remove that traffic.`,
   ];
-  return { title: `Couldn't read ${subject}.`, detail: joinNonEmpty(sentences, " ") };
+  return { title: joinNonEmpty(titles, " "), detail: joinNonEmpty(sentences, " ") };
 }
 
 /** Returns the line that precedes other results, or no lines if everything was read. */

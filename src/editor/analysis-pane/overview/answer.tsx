@@ -43,7 +43,8 @@ export function Answer(): ReactElement {
   const { tone, title, detail, caveat, node } = isScenario ? scenario : sentence;
   const session = useSessionCommands();
   const [design, headline, isReadOnly] = [useDesign(), useHeadline(), useIsReadOnly()];
-  const canDismiss = !isScenario && !isReadOnly && findUnread(design) !== null;
+  const { sources = [], rates = [] } = findUnread(design) ?? {};
+  const canDismiss = !isScenario && !isReadOnly && sources.length + rates.length > 0;
   const canConfirm = !isScenario && !isReadOnly && !canDismiss && headline && guessedFlowOf(design, headline).caveat;
   const hidden = useSession(({ diagram }) => node && diagram.shown?.hidden.has(node) && diagram.nodes.get(node));
   const heading = useRef<HTMLHeadingElement>(null);
