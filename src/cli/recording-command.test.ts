@@ -47,3 +47,13 @@ test("a recording of a candidate's copy is reviewed against the full question", 
   expect(await formatAiReview(returned, full)).toContain("Cache pastes");
   await expect(evaluateFile(returned, { question: "chat" }, () => {})).rejects.toThrow("not the recording's question");
 });
+
+test("evaluateFile fails the check if a recording's final design has unread input", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "plimsoll-interview-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const marked = join(folder, "unread.plimsoll-interview.json");
+  writeFileSync(marked, readFileSync(file, "utf8").replace(/"kind": ?"client"/g, '$&, "unreadRate": true'));
+  const options = { check: true, level: "junior" } as const;
+  expect(await evaluateFile(file, options, () => {})).toBe(0);
+  expect(await evaluateFile(marked, options, () => {})).toBe(1);
+});

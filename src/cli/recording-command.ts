@@ -1,3 +1,4 @@
+import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
@@ -5,6 +6,7 @@ import { type Dimension, dimensions, type Level, levels } from "#src/features/in
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { openInterviewFile } from "#src/features/interview/model/recording/open-interview-file.ts";
 import { type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
+import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { writeAiReview } from "#src/features/interview/model/report/ai-review.ts";
 import { compareWithReference } from "#src/features/interview/model/report/compare-with-reference.ts";
 import { buildInterviewReport } from "#src/features/interview/model/report/interview-report.ts";
@@ -123,7 +125,7 @@ function toReviewJson(summary: InterviewSummary) {
   };
 }
 
-/** Prints the level, next steps, and checks. Returns true if the final design misses a criterion. */
+/** Prints the level, next steps, and checks. Returns true if the final design misses a criterion or has unread input. */
 export async function evaluateRecording(file: string, options: RecordingOptions, print: Print): Promise<boolean> {
   const saved = await withFullQuestion(readRecordingFile(file, ", or --question for a design"), options.question);
   const recording = { ...saved, level: options.level ?? saved.level };
@@ -131,6 +133,8 @@ export async function evaluateRecording(file: string, options: RecordingOptions,
   const analysis = analyzeRecording(recording);
   const summary = summarizeInterview(recording, analysis);
   const { headline, loadLimits } = analysis;
+  const unread = formatUnread(lastDesign(recording));
+  for (const line of unread) printToStderr(`${file}: ${line}`);
   const jsonOutput = {
     format: "plimsoll-judgement",
     version: 1,
@@ -153,6 +157,7 @@ export async function evaluateRecording(file: string, options: RecordingOptions,
     options.json ? formatJson(jsonOutput) : [...writeText(summaryBlocks(summary)), "", headline, ...lines].join("\n"),
   );
   return (
+    unread.length > 0 ||
     !analysis.isAttempted ||
     summary.items.some(
       (item) => item.kind === "condition" && ["wanted", "highest"].includes(item.standing) && item.isMet === false,
