@@ -137,6 +137,21 @@ describe("a line that returns", () => {
 });
 
 describe("removed items", () => {
+  it("leave nothing to a component that's typed on their cleared line", async () => {
+    const pane = await openText(shop);
+    pane.select("", "shop -> billing");
+    pane.insert("");
+    await pane.type("shop -> mail");
+    expect([...pane.design().nodes.keys()]).toEqual(["users", "shop", "postgresql", "mail"]);
+    expect(printDesignFile(pane.design())).not.toContain("PCI scope");
+  });
+
+  it("leave nothing to another design that replaces the text", () => {
+    const document = openTextDocument(shop);
+    document.setText("users 1k/s -> feed\nfeed -> redis\nfeed -> mail");
+    expect([...document.design().nodes.keys()]).toEqual(["users", "feed", "redis", "mail"]);
+  });
+
   it("forget the oldest at the size limit", () => {
     const ids = Array.from({ length: 120 }, (_, index) => `n${index}`);
     const nodes = ids.map((id, x) => ({ id, reason: "x".repeat(10_000), position: { x: x * 400, y: 0 } }));

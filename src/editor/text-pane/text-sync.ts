@@ -229,7 +229,9 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const last = batches.at(-1);
     if (last?.runId === typingRunId && !last.isSent) last.changes = last.changes.compose(changes);
     else batches.push({ runId: typingRunId, changes });
-    typingAt = endOf(changes);
+    // Clearing a line deletes its items. The next name typed there must not inherit their IDs and details.
+    const isCleared = newDoc.length < startState.doc.length && newDoc.lineAt(endOf(changes)).text.trim() === "";
+    typingAt = isCleared ? null : endOf(changes);
     if (addedLines === 0 || transaction.isUserEvent("input.type")) schedule();
     else void endRun();
   }

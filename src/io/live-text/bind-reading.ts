@@ -68,7 +68,9 @@ export function bindReading(
     pair(present, same);
     if (removed?.prefersRename && items.size - ids.size === 1) pair(present, renamed);
     if (removed) pair(new Map(tableOf(removed.design)), returned);
-    pair(present, renamed);
+    // An edit that replaces most components gives another design, which must not inherit IDs and details.
+    const isReplacement = removed && Object.is(items, own.nodes) && items.size - ids.size > Math.max(2, ids.size);
+    if (!isReplacement) pair(present, renamed);
     for (const id of items.keys()) {
       if (ids.has(id)) continue;
       const next = nextId(design, id, reserved);
