@@ -147,7 +147,8 @@ function readGraphs(
     const result = graphs.length === 0 ? readNamedPage(readGraph, input, current) : readSafely(readGraph, input);
     if (!result.ok) {
       const { message, at, unreadSource } = result.problem;
-      const expected = `a valid ${format.title} file`;
+      const expected =
+        unreadSource === undefined ? `a valid ${format.title} file` : "a readable file or folder at that path";
       const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at?.file && { line: at.line }) };
       return { type: "error", path: at?.file ?? first.path, problems: [problem], ...definedFields({ unreadSource }) };
     }

@@ -56,15 +56,15 @@ export class ManifestFiles {
     const file = this.find(reference);
     if (file !== undefined) return file;
     const path = pathOf(reference);
+    const { text = "", at } = reference;
+    // A URL or a misplaced value can contain a secret.
+    const name = /^[\p{L}\d_ ./\\~-]{1,200}$/u.test(text) ? `"${text}"` : "on this line";
     const cause =
       path === undefined || isAbove(path)
-        ? "is outside the imported folder and couldn't be read, so check the path, import the parent folder"
-        : "isn't among the imported files, so import the folder that has it";
-    throw new ReadError(
-      `This Kustomize path ${cause}, or import the output of "kubectl kustomize FOLDER".`,
-      reference.at,
-      path,
-    );
+        ? "is missing or outside the imported folder. Check the path, import the parent folder"
+        : "isn't among the imported files. Check the path, import the folder that has it";
+    const message = `The Kustomize path ${name} ${cause}, or import the output of "kubectl kustomize FOLDER".`;
+    throw new ReadError(message, at, path);
   }
 
   /** Returns the documents of an entry that has either a path or inline YAML. */

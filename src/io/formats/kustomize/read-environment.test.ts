@@ -147,8 +147,9 @@ const patch = (name: string, operations: string) =>
 
 test.each([
   [/outside the imported folder/, "resources: [/a.yaml]"],
-  [/outside the imported folder/, "resources: [a.yaml, ../b.yaml]"],
-  [/isn't among the imported files/, "resources: [a.yaml, base]"],
+  [/"\.\.\/b.yaml" is missing or outside the imported folder/, "resources: [a.yaml, ../b.yaml]"],
+  [/"base" isn't among the imported files/, "resources: [a.yaml, base]"],
+  [/path on this line isn't/, "resources: [a.yaml, token=hunter2]"],
   [/isn't among the imported files/, "resources: [b.yaml]"],
   [/includes itself/, "resources: [.]"],
   [/too large/, "resources: ['29']"],
