@@ -27,7 +27,8 @@ const lost = "admins 5/s -> api x2\ncustomers 5k/blink -> api";
 
 test.each([
   ["Couldn't read db.", root],
-  ["Couldn't read a rate typed for Customers", { "a.line.txt": lost }],
+  ["Couldn't read a rate on a line with Customers", { "a.line.txt": lost }],
+  ["Couldn't read a rate on a line with Users", { "a.line.txt": "users 10/s -> api x1: 9k/s" }],
 ])("a saved design fails with “%s” until that's dismissed", (title, files) => {
   const design = open({ "a.plimsoll.json": printDesignFile(open(files)) });
   const report = analysisOf(design);

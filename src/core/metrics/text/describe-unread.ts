@@ -17,14 +17,18 @@ export function describeUnread(design: Design): UnreadText | null {
   const names = formatNameList(nodeNames(design, unread.rates), 2);
   const hasSources = unread.sources.length > 0;
   const hasRates = unread.rates.length > 0;
-  const subject = joinNonEmpty([hasSources && paths, hasRates && `a rate typed for ${names}`], " or ");
   const clients = formatNameList(nodeNames(design, unread.unconnected ?? []), 2);
   const hasClients = unread.unconnected !== undefined;
-  const titles = [subject !== "" && `Couldn't read ${subject}.`, hasClients && `Traffic from ${clients} goes nowhere.`];
+  const titles = [
+    hasSources && `Couldn't read ${paths}.`,
+    hasRates && `Couldn't read a rate on a line with ${names}.`,
+    hasClients && `Traffic from ${clients} goes nowhere.`,
+  ];
   const sentences = [
     "The results are incomplete.",
     hasSources && "Import again with the missing files.",
-    hasRates && "Retype the rate on a client, as in “users 500/s”.",
+    hasRates &&
+      "Write traffic after a client's name, as in “users 500/s -> api”. On a connection, remove the rate or put it in quotes.",
     hasClients && `Connect ${clients} to a component, or remove that traffic.`,
   ];
   return { title: joinNonEmpty(titles, " "), detail: joinNonEmpty(sentences, " ") };
