@@ -19,11 +19,16 @@ export const exitCodeFor = (failsCheck: boolean | undefined): number =>
 
 /** Formats an error as `file:line:column: JSON path: message; expected value`. */
 export function formatErrorLine(file: string, problem: Problem): string {
-  return `${formatWarningLine(file, problem)}; expected ${problem.expected}`;
+  return `${formatLine(file, problem, true)}; expected ${problem.expected}`;
 }
 
-/** Formats a parser warning as `file:line:column: JSON path: message`. */
+/** Formats a parser warning as `file:line:column: JSON path: message`. The root path says nothing, so it's omitted. */
 export function formatWarningLine(file: string, note: ParseWarning): string {
+  return formatLine(file, note, note.path !== "$");
+}
+
+function formatLine(file: string, note: ParseWarning, showsPath: boolean): string {
+  const path = showsPath ? `${note.path}: ` : "";
   const position = note.line === undefined ? "" : `:${note.line}:${note.column ?? 1}`;
-  return `${file}${position}: ${note.path}: ${note.message.replace(/\.$/, "")}`;
+  return `${file}${position}: ${path}${note.message.replace(/\.$/, "")}`;
 }

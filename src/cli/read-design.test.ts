@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { readBytes, readDesign } from "./read-design.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-read-"));
@@ -38,4 +38,13 @@ test("gives the line and column of the call that makes a route infinite", async 
   await expect(readDesign(file)).rejects.toMatchObject({
     message: expect.stringContaining(`${file}:5:3: $.journeys[0].route[0].calls[0]: The route of j never ends`),
   });
+});
+
+test("prints no JSON path in a warning about a text file", async () => {
+  const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
+  const sketch = join(folder, "a.line.txt");
+  writeFileSync(sketch, "users 10/s -> api: 9k/s");
+  await readDesign(sketch);
+  expect(stderr.mock.calls.join("")).toContain(`${sketch}:1:20: “9k/s”`);
 });
