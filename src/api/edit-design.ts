@@ -9,6 +9,7 @@ import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
@@ -102,7 +103,7 @@ function applyText(design: Design, source: string): Edited {
     throwInvalidValue("text", message, expected);
   const { text, proseLines } = withoutProse(source);
   // Groups and labels in text syntax are also valid D2.
-  if (/^\s*\{\s*"/.test(text) || (detectFormat(text)?.folder ?? "d2") !== "d2") reject("is in another format");
+  if (startsAsJson(source) || (detectFormat(text)?.folder ?? "d2") !== "d2") reject("is in another format");
   if (proseLines.length > 0) reject(`Line ${proseLines[0]} is a sentence`);
   const existing = namedItems(design.nodes, "component");
   const { plan, nodes } = planEdit(design, text);

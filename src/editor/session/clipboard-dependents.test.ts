@@ -114,3 +114,12 @@ it("duplicates components without adding traffic or scenarios", () => {
   const { nodes, journeys, scenarios } = state().design;
   expect([nodes.size, journeys, scenarios]).toEqual([9, shop.journeys, shop.scenarios]);
 });
+
+it("says that a pasted design file was merged, even if nothing is omitted", () => {
+  const editor = copy(shop);
+  paste(
+    editor,
+    '// prod\n{ "format": "plimsoll", "version": 1, "name": "Prod", "nodes": [{ "id": "a", "kind": "service" }] }',
+  );
+  expect(editor.state().notice?.text).toBe("Pasted the components and traffic of Prod.");
+});

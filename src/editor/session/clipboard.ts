@@ -124,12 +124,12 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     return true;
   }
 
-  function reportOmitted(whole: Design): void {
+  function reportMerged(whole: Design): void {
     const omitted = listOmittedContent(whole);
-    if (omitted.length === 0) return;
+    const exception = omitted.length === 0 ? "" : `, but not its ${joinWithAnd(omitted)}`;
     const { openAsNew } = options;
     const action = openAsNew === undefined ? undefined : { label: "Open as new design", run: () => openAsNew(whole) };
-    notify("info", `Pasted the components and traffic of ${whole.name}, but not its ${joinWithAnd(omitted)}.`, action);
+    notify("info", `Pasted the components and traffic of ${whole.name}${exception}.`, action);
   }
 
   /** Notifies the user of pasted journeys and scenarios, which change the results but don't appear on the canvas. */
@@ -175,7 +175,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const offset = target === undefined ? copyOffset(fragment, shift) : { x: shift, y: shift };
       if (!insertFragment(`Paste ${formatQuantity(count, "component")}`, fragment, target, offset)) return false;
       if (whole === undefined) reportAdded(before);
-      else reportOmitted(whole);
+      else reportMerged(whole);
       return true;
     },
     addFromText(parsedText, area, wording = "") {

@@ -1,3 +1,4 @@
+import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { couldBeFile, looksLikeDesign } from "#src/editor/shared/import-request.ts";
 import { detectFormat, needsConversion } from "#src/io/files/identify-file.ts";
 import { isLoadTest } from "#src/io/load-tests/detect-load-test.ts";
@@ -12,5 +13,7 @@ export function classifyPaste(text: string): "text" | "mermaid" | "design" | "fi
   // Labels can make the text syntax look like D2.
   if (isSketch(text) && (folder === undefined || (folder === "d2" && hasRate(text)))) return "text";
   if (couldBeFile(text) && (folder !== undefined || needsConversion(text) || isLoadTest(text))) return "file";
-  return /^\s*[{`]/.test(text) && looksLikeDesign(text) ? "design" : "text";
+  // A chat's answer has a sentence or a code fence before the design.
+  if (looksLikeDesign(text) && (startsAsJson(text) || /^[ \t]*[{`]/m.test(text))) return "design";
+  return startsAsJson(text) ? "file" : "text";
 }

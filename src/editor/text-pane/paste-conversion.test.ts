@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
+import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { openFiles } from "#src/io/open-file.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { classifyPaste } from "./classify-paste.ts";
 import { convertMermaid } from "./convert-mermaid.ts";
 
@@ -35,6 +38,9 @@ test.each([
   ["file", "@startuml\n[Web] --> [API]\n@enduml"],
   ["file", "digraph {\n  a -> b\n}"],
   ["design", printDesignFile(emptyDesign())],
+  ["design", `Here it is:\n${printDesignFile(emptyDesign())}`],
+  ["file", '// settings\n{ "port": 80 }'],
+  ["text", '// prod\n"nodes" { a, b }'],
   ["text", "gantt"],
   ["text", "a --> b\nb -> [c, d]\n"],
 ])("classifies as %s: %j", (type, text) => expect(classifyPaste(text)).toBe(type));
@@ -56,4 +62,24 @@ test.each([
 
 test.each(["a -> [b, c]", '"shard[0]" -> b', "[Web] -> [API]", "graph -> api(worker)"])("accepts %s", (text) => {
   expect(problemsIn(text)).toEqual([]);
+});
+
+test.each(["// prod\n", "# a -> b\n\n", "/* prod\nusers -> api */ "])("detects a design file after %j", (comment) => {
+  const text = comment + printDesignFile(sketchFrom("users 5/s -> api"));
+  expect(classifyPaste(text)).toBe("design");
+  for (const path of ["-", "a.line.txt"]) {
+    const opened = openFiles([{ path, bytes: new TextEncoder().encode(text) }], {});
+    expect(opened.ok && [...opened.value.design.nodes.keys()].sort()).toEqual(["api", "users"]);
+  }
+});
+
+test.each([
+  ["500 rps", '"500 rps"'],
+  ["1.5k req/s", '"1.5k req/s"'],
+  ["500 writes/s", "\\500 writes/s"],
+])("converts the label %s to %s, which isn't unread input", async (label, written) => {
+  const { text } = await convertMermaid(`graph LR\nA -->|${label}| B`, engine);
+  expect(text).toBe(`A (service) -> B (service): ${written}`);
+  expect(problemsIn(text)).toEqual([]);
+  expect(findUnread(editText(emptyDesign(), text).design)).toBeNull();
 });

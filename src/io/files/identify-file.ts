@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { ParseWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail } from "#src/core/util/result.ts";
@@ -97,7 +98,7 @@ function identifyText(
   // Only JSON and XML are readable at a size that makes detection slow, so the start of other text is enough.
   const sample = /^\s{0,999}[{[<]/.test(text) ? text : text.slice(0, maxSampleLength);
   const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
-  const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text);
+  const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text) && !startsAsJson(text);
   const format = isImageOfDesign || isTextSyntax ? null : detectOtherFormat(sample, name, file.isFromFolder === true);
   const isOwnFormat = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const isUnknown = format === null && !isOwnFormat;
@@ -154,7 +155,8 @@ function rejectRecoveredList(): DesignReadResult {
 /** Returns true if the text was meant to be a design, so that its errors are more useful than a list of formats. */
 function resemblesDesign(text: string): boolean {
   const plain = text.slice(0, 1_000_000).normalize("NFKC");
-  const hasRecords = /^\s*(?:\{|```)/.test(plain) && /\b(?:nodes|journeys)\W{0,3}:\s*\[/.test(plain);
+  const isJson = startsAsJson(plain) || /^\s*(?:\{|```)/.test(plain);
+  const hasRecords = isJson && /\b(?:nodes|journeys)\W{0,3}:\s*\[/.test(plain);
   return hasRecords || /format\W{1,20}plimsoll|\{\W{0,20}(?:format|\$schema)\W{1,20}plim/i.test(plain);
 }
 
@@ -196,5 +198,5 @@ export function detectFormat(text: string, fileName = ""): ReadableFormat | null
 /** A design's notes can quote any other format. An Excalidraw export isn't a design file, although it embeds one. */
 function isDesignText(text: string): boolean {
   if (designHeader.exec(text)?.index === 0) return true;
-  return /^\s*\{/.test(text) && /"format"\s*:\s*"plimsoll"/.test(text) && !/"type"\s*:\s*"excalidraw/.test(text);
+  return startsAsJson(text) && /"format"\s*:\s*"plimsoll"/.test(text) && !/"type"\s*:\s*"excalidraw/.test(text);
 }

@@ -1,3 +1,4 @@
+import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { designHeader, parseDeclarations } from "./declarations/parse-declarations.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
@@ -22,7 +23,7 @@ const code = /[=$\\]|\w\(|::/;
 export function isSketch(text: string): boolean {
   const sample = text.slice(0, sampleLength);
   if (designHeader.test(sample)) return true;
-  if (otherLanguage.test(sample)) return false;
+  if (startsAsJson(text) || otherLanguage.test(sample)) return false;
   const lines = contentLines(sample)
     .slice(0, sampleLines)
     .map((line) => line.slice(0, sampleLineLength));

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -37,7 +38,7 @@ export function parsePastedText(text: string, design?: Design): PastedText | nul
     return startsAsDiagram ? parseTextSyntax(text) : null;
   }
   if (designHeader.test(text)) return parseTextSyntax(text.replace(new RegExp(fence, "gm"), ""), design);
-  if (designDescription.test(text)) return null;
+  if (startsAsJson(text) || designDescription.test(text)) return null;
   const unfenced = text.split(/\r\n|[\n\r]/).filter((line) => !fence.test(line));
   const lines = unfenced.filter((line) => line.trim() !== "");
   // Don't count a line with a comment, unless an arrow comes before it.

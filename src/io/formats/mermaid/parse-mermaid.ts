@@ -15,6 +15,8 @@ import { readGraph } from "./read-graph.ts";
 /** A chart's items aren't highlighted in the text. */
 const at = { from: 0, to: 0 };
 const path = "Pasted Mermaid";
+/** Matches "500 rps", but not "500 writes/s". Inference has no word to read in it, so the text can quote it. */
+const bareRate = /^~?\d[\d.,]* ?[km]? ?(?:[rqt]p[sm]|(?:req|requests)?\/[a-z]+)$/i;
 
 /**
  * Parses pasted or typed Mermaid, with the names, types, directions, and routes that a file import gives it. If the text has no
@@ -53,7 +55,8 @@ export function parseMermaid(text: string): ParsedText {
     ({ connection, source, target }): ParsedArrow => {
       const { label, settings, isDashed, isDisplayOnly } = connection;
       // The operation belongs to the route, so later journeys must not infer it from the connection's label.
-      const isLiteral = graph.sequence !== undefined && operationOfText(label ?? "") !== null;
+      const isOperation = graph.sequence !== undefined && operationOfText(label ?? "") !== null;
+      const isLiteral = isOperation || bareRate.test(label ?? "");
       const details = {
         ...(isLiteral && { isLiteral }),
         ...(label && { label }),

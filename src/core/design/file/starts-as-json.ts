@@ -1,0 +1,19 @@
+import { commentPattern } from "./repair-json.ts";
+
+const gap = new RegExp(String.raw`\s+|${commentPattern.source}`, "sy");
+const key = /^(?:["'“][^"'”\n]*["'”]\s*:|[\w$]+:\s*["'[{])/;
+
+/** Returns true if the text opens a JSON object. Comments don't count, because the text syntax has the same ones. */
+export function startsAsJson(text: string): boolean {
+  const brace = skipComments(text, 0);
+  if (text[brace] !== "{") return false;
+  const start = skipComments(text, brace + 1);
+  return key.test(text.slice(start, start + 200));
+}
+
+function skipComments(text: string, from: number): number {
+  let offset = from;
+  gap.lastIndex = from;
+  while (gap.test(text)) offset = gap.lastIndex;
+  return offset;
+}
