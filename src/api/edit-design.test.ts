@@ -33,10 +33,11 @@ test("names the saved questions that a removal affects as the user saved them", 
     catalog,
   });
   expect(changes.filter(({ text }) => text.startsWith("Saved"))).toMatchObject([
-    { changeType: "gone", text: "Saved question “Redis is down”" },
+    { changeType: "changed", text: "Saved question “Redis is down” lost a target, so it has no answer" },
     {
       changeType: "changed",
-      text: "Saved question “Redis is down and MySQL is down” and Saved question “Drill”: edited",
+      text: "Saved question “Redis is down and MySQL is down” lost a target, so it has no answer",
     },
+    { changeType: "changed", text: "Saved question “Drill” lost a target, so it has no answer" },
   ]);
 });

@@ -37,7 +37,7 @@ test.each<[string, Question, string]>([
   expect(whatIf(before).invalidQuestions).toBeUndefined();
   const { design } = edit(before, { remove: [id] });
   expect(JSON.stringify(design)).not.toContain(id);
-  expect(() => whatIf(design, { question: "q" })).toThrow(/Saved question "q" .* was deleted/);
+  expect(() => whatIf(design, { question: "q" })).toThrow(/: An unnamed saved question .* was deleted/);
   expect(compare(before, design).markdown).toContain("lost a target");
 });
 
@@ -54,15 +54,21 @@ test.each<[ScenarioEffect, string]>([
   expect(() => whatIf(shopWith({ effects: [down, effect] }), { question: "q" })).toThrow(reason);
 });
 
-test("gives the same error wherever a question without effects is used", async () => {
+test("gives the same error wherever a question without effects is answered", async () => {
   const design = shopWith({ name: "Billing down", effects: [] });
   const message = "has no target, so it tests nothing";
   expect(() => whatIf(design, { question: "Billing down" })).toThrow(message);
   expect(() => analyze(design, { scenario: "q" })).toThrow(message);
-  await expect(simulate(design, { scenario: "q" })).rejects.toThrow(message);
   const { invalidQuestions, consequences } = whatIf(design);
   expect(invalidQuestions).toEqual([{ id: "q", message: expect.stringContaining(message) }]);
   expect(consequences.map(({ loss }) => loss.scope)).not.toContain("scenario");
   expect(await report(design, { as: "markdown" })).toContain(message);
   expect(draw(design, { view: "outage" })).toContain("No answer");
+});
+
+test("simulates a baseline without effects, but not a question whose target was deleted", async () => {
+  const options = { scenario: "q", seconds: 5, replications: 1, warmup: 0 };
+  const baseline = await simulate(shopWith({ effects: [] }), options);
+  expect(baseline).toMatchObject({ totals: { failedRequests: 0 } });
+  await expect(simulate(shopWith({ deletedTargets: 1 }), options)).rejects.toThrow("its target was deleted");
 });

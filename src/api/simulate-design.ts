@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Scenario } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { MAX_VISITS, TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { defaultRunSeconds } from "#src/core/metrics/simulation/default-run-length.ts";
@@ -24,7 +24,8 @@ export async function simulateDesign(
 ): Promise<DesignRunReport> {
   const { load = 1, seed = 1, scenario = null, warmup, replications = defaultReplications, signal } = options;
   signal?.throwIfAborted();
-  if (scenario !== null) unwrapOrThrow(findValidScenario(design, scenario));
+  if (scenario !== null && !isBaseline(design.scenarios.get(scenario)))
+    unwrapOrThrow(findValidScenario(design, scenario));
   const runOptions = { load, seed, scenario, warmUpSeconds: warmup ?? ("found" as const) };
   const seconds = options.seconds ?? unwrapOrThrow(defaultRunSeconds(design, catalog, { ...runOptions, replications }));
   const planned = unwrapOrThrow(planDesignRun(design, catalog, { ...runOptions, seconds, tracedRequests: 0 }));
@@ -46,6 +47,11 @@ export async function simulateDesign(
   const elapsedMs = performance.now() - startMs;
   const { events } = run.progress;
   return reportDesignRun(planned, run.result, elapsedMs > 0 ? Math.round((events * 1000) / elapsedMs) : null);
+}
+
+/** A scenario that never had effects is a healthy run to compare others with. A simulation has no check to mislead. */
+function isBaseline(scenario: Scenario | undefined): boolean {
+  return scenario !== undefined && !scenario.question && !scenario.effects?.length && !scenario.deletedTargets;
 }
 
 function advance(run: SimulationRun): boolean {

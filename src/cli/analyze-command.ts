@@ -1,4 +1,6 @@
 import { solvedStateOf } from "#src/api/solved-state.ts";
+import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { describePartialCoverage } from "#src/core/metrics/text/format-verdict.ts";
@@ -63,9 +65,17 @@ async function printAnalysis(file: string, design: Design, options: AnalyzeOptio
     print(format(state, report, likelyRanges(state, { shown: report, isForText: true })).join("\n"));
   }
   const { strict = false, check = false } = options;
+  const gaps = [...design.scenarios.values()].flatMap((scenario) => {
+    const problem = checkSavedQuestion(design, state.catalog, scenario);
+    return problem === null ? [] : `${problem.message} Repair or delete it (${problem.path}).`;
+  });
   const coverage = describePartialCoverage(design, report.verdict);
-  if (coverage && strict) printToStderr(`${file}: error: ${coverage} Add the missing traffic or connections.`);
-  else if (coverage && check) printToStderr(`${file}: warning: ${coverage} Use --strict to fail the check.`);
-  const fails = !report.verdict.passed || (strict && coverage !== null);
+  if (coverage !== null && (check || strict)) {
+    const lead = hasTraffic(design) ? "" : "The design has no traffic, so nothing was checked under load. ";
+    gaps.push(`${lead}${coverage} Add the missing traffic or connections.`);
+  }
+  const hint = check ? " Use --strict to fail the check." : "";
+  for (const gap of gaps) printToStderr(strict ? `${file}: error: ${gap}` : `${file}: warning: ${gap}${hint}`);
+  const fails = !report.verdict.passed || (strict && gaps.length > 0);
   return exitCodeFor((check || strict) && fails);
 }

@@ -5,7 +5,7 @@ import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-r
 import { formatPercent } from "#src/core/util/format.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
-import { type OutputFlags, print } from "./standard-streams.ts";
+import { type OutputFlags, print, printToStderr } from "./standard-streams.ts";
 
 const PROGRESS_AFTER_MS = 1000;
 /** Progress lines in a log are timed by CPU time, so that a short run prints none even on a busy machine. */
@@ -16,6 +16,9 @@ export function simulate(file: string, options: SimulateOptions & ImportFlags & 
   return withDesign(file, options, async (design) => {
     const progress = createProgressReporter(performance.now());
     const result = await simulateDesign(design, options, progress.show).finally(progress.end);
+    const scenario = design.scenarios.get(options.scenario ?? "");
+    if (scenario !== undefined && !scenario.effects?.length)
+      printToStderr(`${file}: warning: The scenario has no effects, so this run tests no failure or spike.`);
     print(
       options.json ? simulationResultsJson(result.report, result.comparison) : formatSimulationSummary(design, result),
     );

@@ -122,7 +122,8 @@ it("fails the check if a queue grows without bound behind a journey that meets i
 
 it.each([
   ["an empty design", "", 0, 1, /covers no components/],
-  ["a design without traffic", "api -> postgres", 0, 1, /covers 0 of 2/],
+  ["a design without traffic", "api -> postgres", 0, 1, /warning: .*nothing was checked.*covers 0 of 2/],
+  ["a rate of zero", "users 0/s -> api", 0, 1, /warning: .*nothing was checked/],
   ["a mostly idle design", "users 10/s -> nginx\napi -> postgres", 0, 1, /warning: .*covers 1 of 3.*\n.*error: /],
   ["a complete design", "users 10/s -> api", 0, 0, /^$/],
   ["an exceeded quota", "users 15k/s -> aws api gateway", 1, 1, /^$/],
@@ -180,4 +181,16 @@ it("fails each check of a healthy design with an unread rate", async () => {
   expect(await plan(path, { ...options, steps: true }, () => {})).toBe(1);
   expect(await compare(path, path, options)).toBe(1);
   expect(await compare(path, healthy, options)).toBe(0);
+});
+
+it.each([
+  [{}, 0, "warning"],
+  [{ check: true }, 0, "warning"],
+  [{ strict: true }, 1, "error"],
+])("reports a saved question without a target with %j", async (flags, status, level) => {
+  const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
+  const path = save({ ...library.readDesign("users 10/s -> api"), scenarios: [{ id: "q", name: "Drill" }] });
+  expect(await analyze(path, { load: 1, ...flags }, () => {})).toBe(status);
+  expect(stderr.mock.calls.join("")).toContain(`${level}: Saved question "Drill" has no target`);
 });

@@ -166,6 +166,7 @@ test("a saved question that lost a target has no answer until it's repaired", as
 
   await openQuestion(page, "Search down (needs repair)");
   await expect(panel).toContainText("its target was deleted");
+  await expect(panel).toContainText(/What if\s*something fails/);
   await expect(answer).toHaveCount(0);
   await expectAccessible(page, "a question without a target");
   await panel.getByRole("button", { name: "Choose what fails" }).press("Enter");

@@ -36,7 +36,9 @@ export function findMetadataChanges({ before, after, catalog }: VersionPair): re
     ...recordChanges(earlier.annotations, later.annotations, noteName, ({ text = "", points }) => [text, points], true),
     ...recordChanges(earlier.views, later.views, (view) => `View “${recordName(view)}”`),
     ...recordChanges(earlier.scenarios, later.scenarios, scenarioName, (each) => brokenIds.has(each.id) || each),
-    ...broken.map((each) => changed(scenarioName(each), "lost a target, so it has no answer", { isSentence: true })),
+    ...broken.map((each) =>
+      changed(scenarioName(each), "lost a target, so it has no answer", { isSentence: true, isStandalone: true }),
+    ),
     ...recordChanges(earlier.decisions, later.decisions, decisionName),
     ...recordChanges(earlier.entities, later.entities, (entity) => `Entity ${entityName(entity)}`),
     ...recordChanges(earlier.endpoints, later.endpoints, (endpoint) => `Endpoint ${endpointName(endpoint)}`),

@@ -16,10 +16,11 @@ export function checkSavedQuestion(design: Design, catalog: Catalog, scenario: S
   if (reason === null) return null;
   const index = [...design.scenarios.keys()].indexOf(scenario.id);
   const repair = scenario.deletedTargets ? 'Update its effects and remove "deletedTargets"' : "Update its effects";
+  const subject = scenario.name ? `Saved question "${scenario.name}"` : "An unnamed saved question";
   return {
     code: "missing-reference",
     path: `$.scenarios[${index}]`,
-    message: `Saved question "${scenario.name || scenario.id}" ${reason}.`,
+    message: `${subject} ${reason}.`,
     expected: `a target for every effect. ${repair}, or delete the question`,
   };
 }

@@ -58,10 +58,10 @@ export function QuestionInputs({ design, value: question, onChange }: InputProps
     );
   }
   const [effect, second] = question.effects;
+  if (effect === undefined) return <p>something fails</p>;
   const isInline =
-    ["traffic", "down", "slow", "errors", "cold"].includes(effect?.type ?? "") ||
-    design.edges.has(effect?.target ?? "");
-  if (effect === undefined || second !== undefined || !isInline) return <p>{questionTitle(design, question)}</p>;
+    ["traffic", "down", "slow", "errors", "cold"].includes(effect.type) || design.edges.has(effect.target ?? "");
+  if (second !== undefined || !isInline) return <p>{questionTitle(design, question)}</p>;
   const props: InputProps<ScenarioEffect> = {
     design,
     value: effect,
