@@ -2,14 +2,15 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { digits } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
-import { isClientName, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
+import { isClientName, maySend, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
+import { skipFillers } from "./facts/skip-fillers.ts";
+import { type SplitHedges, splitHedges } from "./facts/split-hedges.ts";
 import { locateFacts, readLeadingFacts, splitName, subjectOf } from "./facts/split-name.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
-import { type SplitHedges, splitHedges } from "./phrases/split-hedges.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
-import { mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
+import { isPerSender, mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
-import { findUnknownAmount, unknownValue } from "./unknown-amount.ts";
+import { findRate, findUnknownAmount, unknownValue } from "./unknown-amount.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
 
 export type ParsedNodeFields = Omit<ParsedNode, "parentIndex" | "isGroup">;
@@ -99,10 +100,23 @@ function describesPrevious(text: string, { previous, continuesAmounts, followsLi
   return !/[^su]s$|\)$/i.test(words) && recognizeName(words).kind === null;
 }
 
+/** Returns true for "bursty", "mostly reads", "write-heavy", and "up to 5k/s", which doesn't add to a rate. */
+function isTrafficRemark(text: string, { plain, hedges }: SplitHedges): boolean {
+  if (/^(?:read|write)[ -](?:heavy|mostly|intensive)\s*$/i.test(text)) return true;
+  if (/^up to /i.test(text) && findRate(text) !== undefined) return true;
+  return hedges.length > 0 && /^(?:very|reads?|writes?|(?:from|in|on|at|during) \D*)?$/i.test(plain.trim());
+}
+
 /** Returns null unless the text after a comma has only amounts and words that qualify them, as in "roughly x3". */
 function readHedgedAmounts(text: string, context: ParseContext | null): SplitHedges | null {
   if (context?.previous === undefined) return null;
   const split = splitHedges(text);
+  // In "50k sensors, reporting every 10s", the verb isn't a component.
+  const [verb] = /^\w+ing(?= every )/.exec(text) ?? [];
+  if (verb && readCountBefore(context.previous.name, true) !== null)
+    return { plain: text.slice(verb.length).padStart(text.length), hedges: [{ text: verb, offset: 0 }] };
+  if (statesTraffic(context.previous) && isTrafficRemark(text, split) && !describesPrevious(text, context))
+    return { plain: "", hedges: [{ text: text.trim(), offset: 0 }] };
   if (split.hedges.length === 0 || split.plain.trim() === "") return null;
   const readsAsAmounts = (words: string): boolean =>
     readAmounts(words, context.continuesAmounts).rest === 0 || describesPrevious(words, context);
@@ -113,9 +127,11 @@ function readHedgedAmounts(text: string, context: ParseContext | null): SplitHed
 const bareRate = new RegExp(String.raw`^[<>≤≥=]?\s?${digits}\s?[km]?(?:\s?(?:req\w*|[rq]\w\w?))?$`, "i");
 
 /** Returns true for a rate that has no known unit, as in "users 5k", "users 5k rsp", and "sensors every 3 ticks". */
-function isMeantAsRate(text: string, nameFrom: number, at: TextRange): boolean {
+function isMeantAsRate(text: string, nameFrom: number, at: TextRange, amounts: Amounts): boolean {
+  if (statesTraffic(amounts) && !isPerSender(amounts)) return false;
   const before = text.slice(nameFrom, at.from).replace("(", "").trim();
-  return /\severy$/i.test(before) || (bareRate.test(text.slice(at.from, at.to)) && isClientName(before));
+  if (/\severy$/i.test(before)) return !isPerSender(amounts);
+  return bareRate.test(text.slice(at.from, at.to)) && isClientName(before);
 }
 
 /**
@@ -133,14 +149,18 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const start = cursor.offset;
   const inQuotes = takeQuoted(cursor);
   const id = inQuotes === null ? undefined : cursor.takeSticky(exactId)?.[1];
-  const from = cursor.offset;
+  const textFrom = cursor.offset;
   const pairs = skipName(cursor, context);
   const isSentence = context !== null && (context.isSentence || matchVerb(cursor) !== null);
-  const fullText = isSentence ? text.slice(from, cursor.offset).replace(/\.\s?$/, "") : text.slice(from, cursor.offset);
+  const source = text.slice(textFrom, cursor.offset);
+  const fullText = isSentence ? source.replace(/\.\s?$/, "") : source;
   if (inQuotes === null && decodeLineBreaks(fullText).trim() === "") return null;
   const hedged = inQuotes === null ? readHedgedAmounts(fullText, context) : null;
-  const rawText = hedged?.plain ?? fullText;
-  const ignored = hedged?.hedges.map((hedge) => unknownValue(hedge.text, from + hedge.offset)) ?? [];
+  const cleaned = hedged ?? skipFillers(fullText, inQuotes ?? subjectOf(fullText), inQuotes !== null);
+  const rawText = inQuotes === null ? cleaned.plain.trimStart() : cleaned.plain;
+  const from = textFrom + cleaned.plain.length - rawText.length;
+  const span = { from: start, to: textFrom + fullText.trimEnd().length };
+  const ignored = cleaned.hedges.map((hedge) => unknownValue(hedge.text, textFrom + hedge.offset));
 
   const isContinued = inQuotes === null && context !== null && describesPrevious(rawText, context);
   const { rest, typeText, nameEnd, ...split } = splitName(rawText, from, pairs, {
@@ -150,8 +170,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
     isNamed: inQuotes !== null || isContinued,
   });
   const skipped = isSentence && inQuotes === null ? (article.exec(rawText.slice(0, rest))?.[0].length ?? 0) : 0;
-  const before =
-    inQuotes === null ? readCountBefore(rawText.slice(skipped, rest), "scheduledPerSecond" in split.amounts) : null;
+  const before = inQuotes === null ? readCountBefore(rawText.slice(skipped, rest), isPerSender(split.amounts)) : null;
   const afterCount = skipped + (before?.length ?? 0);
   const leading = readLeadingFacts(inQuotes === null ? rawText.slice(afterCount, rest) : "", true);
   const nameFrom = afterCount + leading.length;
@@ -163,10 +182,11 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const count = before === null ? {} : { instances: before.instances };
   const amounts = locateFacts([leading.amounts, split.amounts].reduce(mergeAmounts, count), rawText, from);
   const unknown = findUnknownAmount(rawText.slice(nameFrom, rest), from + nameFrom, "it stays in the name");
+  const hasUnreadSchedule = !statesTraffic(amounts) && /\severy\s/i.test(rawText) && maySend(subjectOf(plain));
   return {
     component: {
-      at: at.to > at.from ? at : { from: start, to: from + fullText.trimEnd().length },
-      span: { from: start, to: from + fullText.trimEnd().length },
+      at: at.to > at.from ? at : span,
+      span,
       name: inQuotes === null ? plain : joinNonEmpty([inQuotes, plain], " "),
       isQuoted: inQuotes !== null,
       isForcedNew: isAnother,
@@ -177,7 +197,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
     },
     amounts,
     warnings: [...ignored, ...unknown, ...split.warnings].map((warning) =>
-      !statesTraffic(amounts) && isMeantAsRate(text, start, warning.at) ? { ...warning, losesRate: true } : warning,
+      hasUnreadSchedule || isMeantAsRate(text, start, warning.at, amounts) ? { ...warning, losesRate: true } : warning,
     ),
   };
 }

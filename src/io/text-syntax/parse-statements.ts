@@ -204,8 +204,8 @@ class TextSyntaxParser {
       this.#facts.push(...(amounts.facts ?? []));
       return;
     }
-    const isNameless =
-      component.name === "" && !component.isQuoted && component.typeText === undefined && hasKeys(amounts);
+    const hasValues = hasKeys(amounts) || (follows && warnings.length > 0);
+    const isNameless = component.name === "" && !component.isQuoted && component.typeText === undefined && hasValues;
     // A rate, instance count, or latency with no name creates an unnamed component, as does a fact next to an arrow. Any
     // other setting with no name applies to the previous component.
     const isEndpoint =

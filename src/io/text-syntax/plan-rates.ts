@@ -13,10 +13,23 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
+import { maySend } from "./facts/scan-amounts.ts";
+import { subjectOf } from "./facts/split-name.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import type { ParsedNode, ParsedRate, ParsedText, Warn } from "./parsed-text.ts";
 import { resolveNewNode, undecided } from "./plan-node.ts";
 import { isRatePerUnit } from "./read-amounts.ts";
+
+const largeCount = /(?:^|\s)[~x×]?\d[\d.]{0,9}(?:k|,\d{3})\b|\b(?:hundred|thousand|million)\s/i;
+const smallCount = /^\d[\d.]*m?\s|\s\d+m?\s.{0,40}[^s]s\b/i;
+const countOfEach = /(?:^|\s)\d\S{0,9}\s(?:.{0,40}\s)?(?:each|[x×])(?:\s|$)/i;
+
+/** Returns true if the number of senders stayed in the name, as in "50k people every 10s". */
+function hasUnreadCount(node: ParsedNode, isScheduled: boolean): boolean {
+  if (node.isQuoted || node.imported) return false;
+  if (!isScheduled) return node.rates !== undefined && countOfEach.test(node.name);
+  return largeCount.test(node.name) || (smallCount.test(node.name) && maySend(subjectOf(node.name)));
+}
 
 /** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
 export function withScheduledRates(
@@ -30,6 +43,10 @@ export function withScheduledRates(
   ]);
   return nodes.map((parsed): ParsedNode => {
     const { scheduledPerSecond, ...node } = called.has(nameKeyOf(parsed)) ? parsed : withRatePerClient(parsed);
+    if (!called.has(nameKeyOf(node)) && hasUnreadCount(node, scheduledPerSecond !== undefined)) {
+      const advice = "Write it as in “50k sensors every 10s”, or put the name in quotes.";
+      warn({ at: node.at, text: `The number in this name doesn't multiply the rate. ${advice}`, losesRate: true });
+    }
     if (scheduledPerSecond === undefined) return node;
     if (node.rates || called.has(nameKeyOf(node))) {
       const text =

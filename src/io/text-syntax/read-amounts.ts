@@ -53,10 +53,10 @@ function countSuffix(
 
 /** A duration or rate that follows one of these words isn't parsed as latency or traffic. */
 const otherMeasure =
-  /(?:(?:^|\s)(?:ttl|expiry|expires|retention|after|per|lag|every|delay|window|interval|backoff|timeout|capacity|limit|quota|max|handles|under|up to|p\d+)|[<>=≤≥])$/i;
+  /(?:(?:^|\s)(?:ttl|expiry|expires|retention|after|per|lag|every(?:\s(?!(?:sec|min|hour|day|night|week|month|year))[^\s\d]{2,})*|delay|window|interval|backoff|timeout|capacity|limit|quota|max|handles|under|up to|p\d+)|[<>=≤≥])$/i;
 
 /** Matches numbers such as "10 000", "10,000", and "1.5k". */
-export const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:[.,]\d+)?|${digits})\s?([kKmMbB]|bn|million|billion)?`;
+export const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:[.,]\d+)?|${digits})\s?([kKmMbB]|bn|thousand|million|billion)?\+?`;
 const requests =
   "requests?|reqs?|queries|calls?|ops|txn?s?|transactions?|views?|clicks?|hits?|searches|invocations?|pageviews?|downloads?|logins?";
 /** A rate of these is a rate of writes. */
@@ -183,7 +183,7 @@ const mixSuffix = suffix<Amounts>(String.raw`${percent}\s(?:(reads?)|writes?)`, 
  * a schedule.
  */
 const scheduleSuffix = suffix<Amounts>(
-  String.raw`(?:(?<=\S\s)(${digits}[km]?)\s(?!(?:${timeUnit})\s)[a-z]+s\s)?every\s(?:${duration}|(${period}|night))|(?<!\S\s)(hour|dai|night|week)ly`,
+  String.raw`(?:(?<=\S\s+)(${digits}[km]?)\s(?!(?:${timeUnit})\s)[a-z]+s\s)?every\s(?:${duration}|(${period}|night))|(?<!\S\s)(hour|dai|night|week)ly`,
   ([count = "1", digits = "1", unit, word = unit, stem = word]) => {
     const [periodMs, requests] = [toMs(digits, stem?.replace(/night|dai/i, "d")), amountOf(count, "")];
     return periodMs && requests ? { scheduledPerSecond: (1000 * requests) / periodMs } : null;
@@ -245,6 +245,11 @@ export function isRatePerUnit(fact: Fact | undefined): boolean {
   return fact?.key === "capacityPerSecond" && /each$|\s[x×*]\s/i.test(fact.text);
 }
 
+/** Returns true if a count of clients multiplies the amounts, as it does "every 10s" and "2/s each". */
+export function isPerSender({ scheduledPerSecond, facts }: Amounts): boolean {
+  return scheduledPerSecond !== undefined || isRatePerUnit(facts?.[0]);
+}
+
 /** More than any type has settings. The bound keeps merging linear. */
 const maxFacts = 200;
 
@@ -262,7 +267,7 @@ export function mergeAmounts(earlier: Amounts, later: Amounts): Amounts {
 }
 
 const multiplier = new RegExp(String.raw`^(${integer})\s?(?:[x×]\s+|[*×]\s*(?=\S))`, "i");
-const senderCount = new RegExp(String.raw`^${digits}[km]?\s(?=\p{L}.*s$)`, "iu");
+const senderCount = new RegExp(String.raw`^${rateNumber}\s(?=\p{L}.*s$)`, "iu");
 const leadingCount = new RegExp(String.raw`^((?!0)${integer}|${numberNames.slice(2).join("|")})\s+(?=\p{L})`, "iu");
 
 /** Parses the leading count in "3 x api" or "3 app servers", and returns it with its length in characters. */
@@ -271,8 +276,9 @@ export function readCountBefore(
   isScheduled = false,
 ): { readonly instances: number; readonly length: number } | null {
   const start = text.slice(0, maxPhraseLength);
-  const [senders] = (isScheduled && senderCount.exec(start)) || [];
-  if (senders) return { instances: amountOf(senders.trim(), "") ?? 1, length: senders.length };
+  const [senders, number, multiple = ""] = (isScheduled && senderCount.exec(start)) || [];
+  const total = amountOf(`${number ?? ""}${multiple}`) ?? 1;
+  if (senders && Number.isInteger(total)) return { instances: total, length: senders.length };
   const explicit = multiplier.exec(start);
   const found = explicit ?? leadingCount.exec(start);
   if (found === null) return null;

@@ -1,5 +1,6 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
+import { hedgePattern } from "./facts/split-hedges.ts";
 import type { ArrowMeaning } from "./parsed-text.ts";
 import type { ArrowToken } from "./statement-chain.ts";
 
@@ -19,8 +20,9 @@ interface Verb {
  * sentence.
  */
 const object = String.raw`(?:(?<=s) \p{L}{2,20})?`;
+const hedgedRate = String.raw`(?:${hedgePattern}|about) ~?\d[\w.,]{0,16} ?(?:\/|[rqt]p[sm]|req\w*|per)`;
 /** Prevents "users reads 100/s" and "100 calls per second" from being parsed as verbs. */
-const notAmount = String.raw`(?! (?:per|and|or|only|with|at|p\d+|an? (?:sec|min|hour|day)\w*)\b)`;
+const notAmount = String.raw`(?! (?:per|and|or|only|with|at|p\d+|an? (?:sec|min|hour|day)\w*|${hedgedRate})\b)`;
 const notAfterAmount = String.raw`(?<!(?:^|\s)~?\d\S{0,16} (?:\S{1,8} )?\w{5,6})`;
 /** In "reads from raw reads and writes to s3", the second "reads" ends a name. */
 const notInTarget = String.raw`(?<!\bfrom (?:(?!(?:and|which|that|then) )[\p{L}-]{1,20} ){1,3}reads?)`;

@@ -48,7 +48,10 @@ test("a recommended quota excludes the retries of rejected calls", () => {
 });
 
 test("a stream is split once, for its largest consumer", () => {
-  const { steps } = planOf("users writes 5k/s -> api ~> log (kafka) -> large 40 ms; log -> small 15 ms", 100);
+  const { steps } = planOf(
+    "users writes 5k/s -> api ~> log (kafka, 12 partitions) -> large 40 ms; log -> small 15 ms",
+    100,
+  );
   const splits = steps.flatMap(({ change }) => change.moves).filter(({ type }) => type === "repartition");
   const sizes = steps.flatMap(({ sizes }) => sizes).filter(({ type }) => type === "partitions");
   expect(splits.map(({ title }) => title)).toEqual([

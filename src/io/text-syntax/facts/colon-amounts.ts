@@ -1,8 +1,9 @@
 import { hasKeys } from "#src/core/util/collections.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "../parsed-text.ts";
 import type { ParsedLabel } from "../read-label.ts";
-import { findUnknownAmount } from "../unknown-amount.ts";
+import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
 import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
+import { skipFillers } from "./skip-fillers.ts";
 
 interface ColonAmounts {
   /** Null if the text is a note or a label. */
@@ -28,10 +29,12 @@ export function readColonAmounts(
     return !isOnConnection || isAboutTarget ? { amounts: whole, warnings: [] } : none;
   }
   if (/^["“]|\\/.test(text) || (isOnConnection && !text.includes("%"))) return none;
-  const scan = (hasRate: boolean) => scanAmounts(text, { subject: node.name, followsName: true, hasRate }, true);
+  const { plain, hedges } = isClientName(node.name) ? skipFillers(text, node.name, true) : { plain: text, hedges: [] };
+  const ignored = hedges.map((hedge) => unknownValue(hedge.text, at.from + hedge.offset));
+  const scan = (hasRate: boolean) => scanAmounts(plain, { subject: node.name, followsName: true, hasRate }, true);
   const { amounts, rest, leftovers: after } = scan([node, scan(false).amounts].some(statesTraffic));
   const leftovers = rest === 0 ? after : [{ from: 0, to: rest }, ...after];
-  const read = { amounts, warnings: warnAboutLeftovers({ amounts, leftovers }, text, at.from) };
+  const read = { amounts, warnings: [...ignored, ...warnAboutLeftovers({ amounts, leftovers }, plain, at.from)] };
   const unknownTerms = leftovers.flatMap(({ from, to }) => text.slice(from, to).split(/\s+/));
   const startsWithAmount = rest === 0 && hasKeys(amounts) && !isUnlabeled(amounts);
   const isMostlyAmounts = startsWithAmount && unknownTerms.length <= maxUnknownTerms;

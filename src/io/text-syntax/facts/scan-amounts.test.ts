@@ -7,6 +7,7 @@ import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -46,6 +47,25 @@ test.each([
   ["5k/s from partners", "partners 5k/s"],
   ["mobile 5k/s users", "mobile users 5k/s"],
   ["backup job every hour roughly", "backup job every hour", "roughly"],
+  ["50k sensors reporting every 10s", "sensors 5k/s", "reporting"],
+  ["20k trucks pinging every 10s", "trucks 2k/s", "pinging"],
+  ["500 trucks uploading logs every 10s", "trucks 50/s", "uploading logs"],
+  ["about 2 million meters every 10s", "meters 200k/s", "about"],
+  ["users 1500 authenticated requests/s", "users 1500/s", "authenticated"],
+  ["users: 1500 signed API requests/s", "users 1500/s", "signed API"],
+  ["api with 8 small instances", "api x8", "small"],
+  ["mysql 8 hash shards", "mysql 8 shards", "hash"],
+  ["users -> api; users about 9k/s", "users -> api; users 9k/s", "about"],
+  ["users writes about 9k/s", "users writes 9k/s", "about"],
+  ["users sustained 5k/s", "users 5k/s", "sustained"],
+  ["api roughly x3", "api x3", "roughly"],
+  ["api (at least 5 containers)", "api x5", "at least"],
+  ["users: 800 rps, mostly reads", "users 800/s", "mostly reads"],
+  ["users: 800 rps, read only", "users 800/s 100% reads"],
+  ["users 5k/s, bursty, write-heavy", "users 5k/s", "bursty", "write-heavy"],
+  ["users (up to 4k qps on Mondays)", "users 4k/s", "up to", "on Mondays"],
+  ["users 2k+ rps", "users 2k/s"],
+  ["users 5 thousand requests per second", "users 5k/s"],
   ["x4 api", "api x4"],
   ["orders x4 service", "orders service x4"],
   ["cache x3 redis", "cache redis x3"],
@@ -76,6 +96,8 @@ test.each([
   "video x264 encoder",
   "image 2x upscaler",
   "admins read only",
+  "windows 11 build machines",
+  "oauth 2 signing keys",
   "api (v2) gateway",
 ])("keeps the name %j", (name) => {
   expect(parseTextSyntax(name).nodes).toMatchObject([{ name }]);
@@ -102,6 +124,11 @@ test.each([
   "users: 5k/sek",
   "users (speed: 5k/s)",
   "users 5k/s limit",
+  "users 5 hundred requests/s",
+  "users 1k/s up to 5k/s",
+  "users 1k/s, up to 5k/s",
+  "sensors (50k) every 10s",
+  "gateway up to 5k/s",
   "users 2/s per device",
   "users 5k/s growing to 20k/s",
   "sensors every 3 ticks",
@@ -110,7 +137,7 @@ test.each([
   expect(warningsOf(`${text} -> api`)).toMatchObject([{ losesRate: true }]);
 });
 
-describe("an unknown word after an amount changes nothing", () => {
+describe("an unknown word changes no amount", () => {
   const words = fc.oneof(
     fc.constantFrom("sustained", "bursty", "roughly", "today", "for now", "überall", "TBD"),
     fc.stringMatching(/^zq[a-z]{1,8}$/),
@@ -144,6 +171,31 @@ describe("an unknown word after an amount changes nothing", () => {
     fc.assert(property, { seed: 1, numRuns: bySize({ small: 150, full: 3000 }) });
   });
 
+  test.each([
+    "50k sensors every 10s",
+    "2 million smart meters every 15 min",
+    "500 clinics 2 requests per minute each",
+    "sensors 100 requests every 5 seconds",
+    "200 kiosks 3 events every minute",
+    "kiosks 240 x 1/min",
+    "users 5 thousand requests per second",
+    "users (36k orders an hour)",
+    "users: 1500 requests per second",
+    "users reads 900 rps writes 100 rps",
+  ])("between any two words of %j, or else the rate is reported as lost", (plain) => {
+    const rateOf = (text: string): number =>
+      sumBy([...applyTextSyntax(text).design.journeys.values()], ({ ratePerSecond = 0 }) => ratePerSecond);
+    const expected = rateOf(`${plain} -> api`);
+    expect(expected).toBeGreaterThan(1);
+    const property = fc.property(words, (word) => {
+      for (const { index } of plain.matchAll(/ /g)) {
+        const text = `${plain.slice(0, index)} ${word}${plain.slice(index)} -> api`;
+        if (!warningsOf(text).some(({ losesRate }) => losesRate)) expect(rateOf(text), text).toBeCloseTo(expected);
+      }
+    });
+    fc.assert(property, { seed: 1, numRuns: bySize({ small: 6, full: 60 }) });
+  });
+
   const sketches = [...realisticDesigns, ...generatedDesigns(bySize({ small: 5, full: 50 }))];
   test.each(sketches.filter(({ fileName }) => fileName.endsWith(".line.txt")))("in $id", ({ text }) => {
     const ends = parseTextSyntax(text).nodes.flatMap(({ at, span = at, rates, instances, shards, hitRatio }) =>
@@ -171,6 +223,8 @@ describe("a canvas edit", () => {
     ["api x4 stateless", "api", "instances", 6, "api x6 stateless"],
     ["api (x4 stateless)", "api", "instances", 6, "api (x6 stateless)"],
     ["api: x4 stateless", "api", "instances", 6, "api: x6 stateless"],
+    ["api roughly x4", "api", "instances", 6, "api roughly x6"],
+    ["api with 8 small instances", "api", "instances", 6, "api with 6 small instances"],
     ["x4 api", "api", "instances", 6, "x6 api"],
     ["api x1,200 stateless", "api", "instances", 6, "api x6 stateless"],
     ["api x4 stateless", "api", "instances", undefined, "api"],
@@ -183,7 +237,7 @@ describe("a canvas edit", () => {
     expect(textAfter(`${text} -> s3`, setSetting, { id, key, value, kinds })).toBe(`${expected} -> s3`);
   });
 
-  test.each(["users 5k/s bursty", "users 5k/s read only", "5k/s users", "users: 5k/s sustained"])(
+  test.each(["users 5k/s bursty", "users 5k/s read only", "5k/s users", "users about 5k/s", "users: 5k/s sustained"])(
     "patches the rate in %j",
     (text) => {
       const edited = textAfter(`${text} -> api`, setRate, { source: "users", ratePerSecond: 7000 });

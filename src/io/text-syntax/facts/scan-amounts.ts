@@ -23,7 +23,7 @@ export interface ScannedAmounts {
 }
 
 /** Bounds the search, so that parsing takes linear time. */
-const maxScanLength = 400;
+export const maxScanLength = 400;
 
 const mayHaveAmount = /\d|-az\b|(?:^|\s)(?:with|every)\s|\b(?:read|write)s?\b/i;
 
@@ -98,7 +98,7 @@ export function isClientName(name: string): boolean {
   return kindDirectory.isSource(recognizeName(name).kind ?? "");
 }
 
-function maySend(name: string): boolean {
+export function maySend(name: string): boolean {
   return recognizeName(name).kind === null || isClientName(name);
 }
 
@@ -115,7 +115,7 @@ export function warnAboutLeftovers(
   return leftovers.map(({ from, to }): ParseWarning => {
     const words = text.slice(from, to);
     const warning = unknownValue(words, offset + from);
-    if (amounts.rates === undefined || !/^(?:per|(?:for |from |in )?each)\s/i.test(words)) return warning;
+    if (amounts.rates === undefined || !/(?:^|\s)(?:per\s|each\b|apiece)/i.test(words)) return warning;
     const advice = "Write the total rate, or a count and a rate, as in “500 sensors 2/s each”.";
     return { at: warning.at, text: `“${words}” is ignored, so the rate counts only once. ${advice}`, losesRate: true };
   });

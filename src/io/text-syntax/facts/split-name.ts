@@ -5,7 +5,7 @@ import { hasKeys } from "#src/core/util/collections.ts";
 import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
-import { mergeAmounts, readAmounts, readCountBefore } from "../read-amounts.ts";
+import { isPerSender, mergeAmounts, readAmounts, readCountBefore } from "../read-amounts.ts";
 import { wordEnds } from "../read-suffixes.ts";
 import { findUnknownAmount, startsWithUnit, unknownValue } from "../unknown-amount.ts";
 import { designFields } from "./design-facts.ts";
@@ -13,6 +13,7 @@ import { isRuntime } from "./fact-phrases.ts";
 import {
   type AmountContext,
   isClientName,
+  maySend,
   scanAmounts,
   standardName,
   statesTraffic,
@@ -61,16 +62,31 @@ export function splitName(text: string, offset: number, pairs: readonly TextRang
   return context.isNamed ? split : endAtCountedNoun(split, text, offset);
 }
 
-/** In "3 app servers stateless", the last word would make the count part of the name. */
+/** In "3 app servers stateless" and "50k sensors reporting every 10s", the last word would make the count part of the name. */
 function endAtCountedNoun(split: SplitName, text: string, offset: number): SplitName {
   const name = text.slice(0, split.rest);
-  if (!/^[\d,]+\s[^(]*$/.test(name) || readCountBefore(name) !== null || recognizeName(name).kind !== null)
-    return split;
-  const isCounted = (head: string): boolean => readCountBefore(head) !== null && recognizeName(head).kind !== null;
-  const rest = wordEnds(name).find((end) => isCounted(name.slice(0, end)));
+  if (!/^~?\d\S*\s[^(]*$/.test(name)) return split;
+  const rest = (isPerSender(split.amounts) ? endOfSenders(name) : undefined) ?? endOfServers(name);
   if (rest === undefined) return split;
   const words = name.slice(rest).trimStart();
   return { ...split, rest, warnings: [unknownValue(words, offset + name.length - words.length), ...split.warnings] };
+}
+
+function endOfServers(name: string): number | undefined {
+  if (readCountBefore(name) !== null || recognizeName(name).kind !== null) return undefined;
+  const isCounted = (head: string): boolean => readCountBefore(head) !== null && recognizeName(head).kind !== null;
+  return wordEnds(name).find((end) => isCounted(name.slice(0, end)));
+}
+
+function endOfSenders(name: string): number | undefined {
+  const areSenders = (head: string): boolean => readCountBefore(head, true) !== null && maySend(head);
+  if (areSenders(name)) return undefined;
+  return wordEnds(name).find((end) => {
+    const tail = name.slice(end).trim();
+    // "3 reports workers" are servers.
+    const isType = !tail.includes(" ") && endsInTypeNoun(tail);
+    return !isType && !/\s\d/.test(name) && areSenders(name.slice(0, end));
+  });
 }
 
 /** Parentheses that other words follow are part of the name, unless that would hide an amount. */

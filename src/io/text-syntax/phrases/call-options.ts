@@ -4,12 +4,12 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { payloadSuffixes } from "../facts/fact-phrases.ts";
 import { readCallPair } from "../facts/setting-pairs.ts";
+import { splitHedges } from "../facts/split-hedges.ts";
 import type { Amounts, CallOptions } from "../parsed-text.ts";
 import { readAmounts, readCountBefore, retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
 import { readSuffixes, type Suffix, suffix, wordEnds } from "../read-suffixes.ts";
 import { startsWithUnit } from "../unknown-amount.ts";
 import { callPhrases } from "./call-phrases.ts";
-import { splitHedges } from "./split-hedges.ts";
 
 /** "key: value" precedes most phrases, because its value can look like one, as in "retry budget: 10%". */
 const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [

@@ -1,11 +1,11 @@
 import type { JsonValue } from "#src/core/design/document.ts";
 import { fieldsOf, readFact } from "../declarations/record-facts.ts";
+import { splitHedges } from "../facts/split-hedges.ts";
 import { percent } from "../facts/value-patterns.ts";
 import type { Amounts, ExactFact } from "../parsed-text.ts";
 import { commonSuffixes } from "../read-amounts.ts";
 import { readSuffixes, type Suffix, suffix } from "../read-suffixes.ts";
 import { journeyPhrases } from "./journey-phrases.ts";
-import { splitHedges } from "./split-hedges.ts";
 
 /** One phrase of a journey's header, or a word that has neither `amounts` nor a `fact`. */
 export interface HeaderItem {
@@ -64,6 +64,8 @@ function readPhrases(text: string): readonly HeaderItem[] {
   const reversed: HeaderItem[] = [];
   // Without hyphens, "writes" would belong to a rate that follows.
   let head = text.replace(/read your writes/gi, "read-your-writes").replace(/[()]|(?<!\d),|,(?!\d)/g, ", ");
+  // A journey has no capacity, so the rate in "up to 100/s" is its traffic.
+  head = head.replace(/\bup to(?= \d)/i, "$&,");
   while (true) {
     head = head.slice(0, head.split("").findLastIndex((char) => /[^\s,]/.test(char)) + 1);
     if (head === "") return reversed.reverse();

@@ -1,7 +1,8 @@
-const hedgePattern = [
+export const hedgePattern: string = [
   "roughly|approx(?:imately|\\.)?|around|circa|nearly|almost|exactly|or so|up to|at (?:most|least)|on average",
   "mostly|mainly|usually|typically|normally|generally|currently|initially|ideally|preferably|hopefully|for now",
-  "maybe|perhaps|probably|possibly|likely|estimated|assumed|expected",
+  "maybe|perhaps|probably|possibly|likely|estimated|assumed|expected|sustained|steady|bursty|spiky",
+  "about(?= \\S+ (?:reads|writes|hit)\\b)",
 ].join("|");
 
 /** These words qualify a value, and name no component. "about" can name a page, as in "home 90%, about 10%". */

@@ -16,6 +16,7 @@ test.each([
   "postgres with 8 shards, <probably> 2 replicas",
   "journey Buy: <about> 100/s, reads { app -> api }",
   "journey Buy: <at least> 100/s, writes { app -> api }",
+  "journey Buy: <up to> 100/s, writes { app -> api }",
   "journey Buy: <mostly> writes 100/s { app -> api }",
 ])("only warns about the marked words in %j", (text) => {
   const { design, warnings } = applyTextSyntax(text.replace(/<(.*?)>/, "$1"));
