@@ -13,7 +13,7 @@ export interface ParseWarning {
   readonly text: string;
   /** Set if the text applies in full, and this only reports an assumption. */
   readonly isNote?: boolean;
-  /** Set if a typed rate has no effect, so the results would cover less traffic than the author stated. */
+  /** Set if a typed rate has no effect, so the results would cover less traffic than the author typed. */
   readonly losesRate?: true;
   /** A quick fix that replaces the text in a range. */
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
