@@ -137,11 +137,11 @@ describe("a line that returns", () => {
 });
 
 describe("removed items", () => {
-  it("leave nothing to a component that's typed on their cleared line", async () => {
+  it.each(["", "s"])("leave nothing to a component typed after %j replaces their line", async (first) => {
     const pane = await openText(shop);
     pane.select("", "shop -> billing");
-    pane.insert("");
-    await pane.type("shop -> mail");
+    pane.editor.dispatch({ ...pane.editor.state.replaceSelection(first), userEvent: first ? "input.type" : "delete" });
+    await pane.type("shop -> mail".slice(first.length));
     expect([...pane.design().nodes.keys()]).toEqual(["users", "shop", "postgresql", "mail"]);
     expect(printDesignFile(pane.design())).not.toContain("PCI scope");
   });

@@ -12,6 +12,7 @@ import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { TextEditOptions, TextView } from "#src/io/live-text/text-view.ts";
 import { rebase } from "./run-base.ts";
+import { splitReplacedLines } from "./split-replaced-lines.ts";
 import { textChanges } from "./text-changes.ts";
 import { createTextDraft } from "./text-draft.ts";
 import { mapTextView, setTextView } from "./text-view-field.ts";
@@ -220,6 +221,15 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     if (changes.empty) return;
     if (transaction.annotation(Transaction.remote)) {
       typingAt &&= changes.mapPos(typingAt);
+      return;
+    }
+    const replaced = splitReplacedLines(transaction);
+    if (replaced !== null) {
+      batches.push({ runId: ++runCount, changes: replaced.deletion });
+      typingRunId = ++runCount;
+      batches.push({ runId: typingRunId, changes: replaced.insertion });
+      typingAt = endOf(changes);
+      schedule();
       return;
     }
     const addedLines = newDoc.lines - startState.doc.lines;
