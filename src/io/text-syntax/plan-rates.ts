@@ -31,6 +31,9 @@ function hasUnreadCount(node: ParsedNode, isScheduled: boolean): boolean {
   return largeCount.test(node.name) || (smallCount.test(node.name) && maySend(subjectOf(node.name)));
 }
 
+/** From this count on, senders are more likely devices than the instances of a server. */
+const manySenders = 100;
+
 /** Turns schedules into rates. Each client sends on its own, but a server's instances share one schedule. */
 export function withScheduledRates(
   { nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">,
@@ -55,6 +58,10 @@ export function withScheduledRates(
       return node;
     }
     const isClient = kindDirectory.isSource(resolveNewNode({ ...node, rates: [] }).kind);
+    if (!isClient && Number(node.instances) >= manySenders) {
+      const text = "These instances share one schedule. If each one sends, add “(client)” after the name.";
+      warn({ at: node.at, text, losesRate: true });
+    }
     const perSecond = scheduledPerSecond * ((isClient && node.instances) || 1);
     return { ...(isClient ? omit(node, "instances") : node), rates: [{ operation: "read", perSecond, isTotal: true }] };
   });
@@ -66,7 +73,7 @@ function withRatePerClient(node: ParsedNode): ParsedNode {
   if (other || node.rates || !fact || !isRatePerUnit(fact)) return node;
   const sender = { ...omit(node, "facts"), scheduledPerSecond: Number(fact.value) };
   const { kind } = resolveNewNode(omit(sender, "instances"));
-  const isSlowOrMany = sender.scheduledPerSecond < 1 || Number(node.instances) >= 100;
+  const isSlowOrMany = sender.scheduledPerSecond < 1 || Number(node.instances) >= manySenders;
   return kindDirectory.isSource(kind) || (kind === undecided && isSlowOrMany) ? sender : node;
 }
 

@@ -49,7 +49,7 @@ export function findQuantity(text: string): string | undefined {
 }
 
 const ratePeriod = "(?:s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|d|days?|weeks?|mo|months?|years?)";
-const perPeriod = String.raw`(?:\s?\/\s?|\s(?:per|an?)\s)(?:\d{1,4}\s?)?${ratePeriod}`;
+const perPeriod = String.raw`(?:\s?\/\s?|\s(?:per|an?|each)\s)(?:\d{1,4}\s?)?${ratePeriod}`;
 const notSize = String.raw`(?!${digits}\s?(?:%|[kmgtp]i?b|bytes|(?:h|hours?|days?|usd|dollars)\b))`;
 const rateStart = String.raw`(?<![^\s(,~=:<>≈≤≥@+[-])${notSize}`;
 
@@ -63,10 +63,14 @@ export function findRate(text: string): string | undefined {
   return ratePerPeriod.exec(text)?.[0];
 }
 
+const numberWord =
+  "(?:once|twice|one|two|three|four|five|six|seven|eight|nine|ten|dozen|hundred|thousand|[mb]illion)s?";
+
 /** Matches a request rate, even with a malformed number or an unknown unit: "5kk/s", "9 widgets a day", "5k/sek". */
 const anyRate = new RegExp(
   [
     ratePerPeriod.source,
+    String.raw`\b${numberWord}(?:\s\p{L}{1,20}){0,3}?${perPeriod}(?![\p{L}\d])`,
     String.raw`${rateStart}${digits}\s?[km]?(?:\s?req\p{L}{0,5})?(?:\/|\sper\s)(?:\p{L}{1,12}|$)`,
   ].join("|"),
   "iu",
@@ -82,7 +86,7 @@ export function markLostRate(warning: ParseWarning, ignored: string): ParseWarni
  * in the text.
  */
 export function findUnknownAmount(name: string, offset: number, effect?: string): readonly ParseWarning[] {
-  const found = /\d/.test(name) ? (anyRate.exec(name.trimEnd()) ?? measure.exec(name.trimEnd())) : null;
+  const found = anyRate.exec(name.trimEnd()) ?? (/\d/.test(name) ? measure.exec(name.trimEnd()) : null);
   return found === null ? [] : [unknownValue(found[0], offset + found.index, effect)];
 }
 

@@ -132,10 +132,21 @@ test.each([
   "users 2/s per device",
   "users 5k/s growing to 20k/s",
   "sensors every 3 ticks",
+  "users 120 uploads each minute",
+  "users half a million requests per hour",
+  "900 buses every 3 seconds",
   "eu 5k/s { web }",
 ])("reports the lost rate in %j", (text) => {
   expect(warningsOf(`${text} -> api`)).toMatchObject([{ losesRate: true }]);
 });
+
+test.each(["vllm x1 (8x RTX 3090)", "kafka x1 (3x compression)", "api x1 with 2x NVMe"])(
+  "keeps the instance count in %j, where another count multiplies an unknown word",
+  (text) => {
+    expect(parseTextSyntax(text).nodes).toMatchObject([{ instances: 1 }]);
+    expect(warningsOf(text)).not.toEqual([]);
+  },
+);
 
 describe("an unknown word changes no amount", () => {
   const words = fc.oneof(

@@ -61,6 +61,8 @@ export function scanAmounts(text: string, context: AmountContext, isNamed: boole
     const found = read(end);
     if (found.rest === end || (found.rest === 0 && !isNamed)) continue;
     if (!standsAlone(found.amounts, text.slice(found.rest, end), words, context.subject)) continue;
+    // Apart from the name, "8x" counts the words after it, as in "(8x RTX 3090)" and "with 3x replication".
+    if (/(?:^|\s(?:with|on)\s)\s*\d+\s?[x×]$/i.test(text.slice(0, end))) continue;
     leftovers.unshift({ from: rest - words.length, to: rest });
     amounts = mergeAmounts(found.amounts, amounts);
     rest = found.rest;
