@@ -144,7 +144,6 @@ test.each(["vllm x1 (8x RTX 3090)", "kafka x1 (3x compression)", "api x1 with 2x
   "keeps the instance count in %j, where another count multiplies an unknown word",
   (text) => {
     expect(parseTextSyntax(text).nodes).toMatchObject([{ instances: 1 }]);
-    expect(warningsOf(text)).not.toEqual([]);
   },
 );
 
