@@ -41,7 +41,8 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
   const lines = typed.split("\n");
   const before = readingOf(base);
   const unchanged = (): TextEdit => ({ design: base, view: toView(readText(typed, base), base) });
-  const prefersRename = !isLiteral && editsOneLine(before.text.split("\n"), lines);
+  const isLineEdit = editsOneLine(before.text.split("\n"), lines);
+  const prefersRename = !isLiteral && isLineEdit;
   const candidates = { design: onlyRemoved(base, removed), prefersRename };
   const read = (text: string, renamesOthers = !isLiteral): Reading =>
     readEdit(before, text, base, candidates, renamesOthers);
@@ -60,7 +61,7 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
 
   // An export's block states its guesses and details, so they don't come from its history.
   const isSketch = after.parsed.declarations === undefined;
-  const rewound = isSketch ? rewindSideEffects(base, merged.value, recentEdits) : merged.value;
+  const rewound = isSketch ? rewindSideEffects(base, merged.value, isLineEdit, recentEdits) : merged.value;
   const complete = isLiteral && isSketch ? restoreRenamed(restored, rewound, removed.renamed ?? []) : rewound;
   const edited = pruneViews({ ...complete, views: mergeViews(restored, before, after, openView) });
   const patches = isLiteral ? [] : viewPatches(compareText(after, edited));

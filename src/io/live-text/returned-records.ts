@@ -1,6 +1,7 @@
 import type { Design, Table } from "#src/core/design/document.ts";
 import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
 import { filterKeys } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { findDifferences } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
 
@@ -32,11 +33,14 @@ export function withReturnedRecords(
       if (old === undefined || written === undefined) continue;
       // A journey that's only a rate counts as a fact of its source.
       const isEdited = differing.has(id) || (table === "journeys" && differing.has(old.source ?? ""));
-      const isRespelled = table === "nodes" && old.name !== undefined && old.name !== written.name;
+      // The parser capitalizes names, which isn't an edit.
+      const isCapitalized = table === "nodes" && capitalize(old.name ?? "") === written.name;
+      const asRead = isCapitalized ? { ...old, name: written.name } : { ...old };
+      const isRespelled = table === "nodes" && old.name !== undefined && asRead.name !== written.name;
       const facts = explicitFacts(restored)[table].get(id);
       const isShown = (key: string): boolean =>
         key in written || readFields.includes(key) || (facts?.has(key) ?? /Target/.test(key));
-      records.set(id, isEdited || isRespelled ? (filterKeys({ ...old }, isShown) as Item) : written);
+      records.set(id, isEdited || isRespelled ? (filterKeys(asRead, isShown) as Item) : written);
     }
     return records;
   }

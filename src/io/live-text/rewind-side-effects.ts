@@ -17,10 +17,11 @@ interface PastTable<Item> {
 /**
  * A text edit also affects the items that stay: it changes guesses, grows groups, and moves cards. If an edit returns to
  * what an earlier text said, this reverts those effects. Changes made on the canvas in between stay.
+ * @param isLineEdit true if the edit changes one line, and so usually only a value
  * @param edits the text edits that led to `base`, latest first
  */
-export function rewindSideEffects(base: Design, edited: Design, edits: readonly Change[]): Design {
-  if (edits.length === 0 || !changesStructure(diffDesigns(base, edited))) return edited;
+export function rewindSideEffects(base: Design, edited: Design, isLineEdit: boolean, edits: readonly Change[]): Design {
+  if (edits.length === 0 || (isLineEdit && !changesStructure(diffDesigns(base, edited)))) return edited;
   const nodes = startFrom(base.nodes);
   const edges = startFrom(base.edges);
   const journeys = startFrom(base.journeys);
