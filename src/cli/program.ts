@@ -34,10 +34,7 @@ export function createProgram(): Command {
     .option("--scale", "let auto-sized instance counts follow --load, as the editor's slider does")
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--check", "exit with 1 if the design misses an SLO or its budget, or is overloaded or failing")
-    .option(
-      "--strict",
-      "like --check, and also exit with 1 if much of the design is idle or a question has no target",
-    )
+    .option("--strict", "like --check, and also exit with 1 if much of the design is idle or a question has no target")
     .option("--all", "print every component, risk, guess, and cost, instead of a 40-line summary")
     .option("--json", "print the analysis as one JSON object")
     .action(async (files: readonly string[], options) => {

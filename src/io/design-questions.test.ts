@@ -69,7 +69,7 @@ it.each([
   ["4 writes", false],
   ["x3 per order", false],
   ["5% of orders", false],
-])("asks about a call only if its label has no amount: %s", (label, isAsked) => {
+])("asks about a call only if its label has no amount: %s", (label, hasQuestion) => {
   const state = solve(sketchFrom(`users 2k/s -> api -> postgres, mysql: ${label}`));
-  expect(questionsOf(state, []).some(({ question }) => question.endsWith("call MySQL?"))).toBe(isAsked);
+  expect(questionsOf(state, []).some(({ question }) => question.endsWith("call MySQL?"))).toBe(hasQuestion);
 });

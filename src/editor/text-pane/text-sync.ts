@@ -90,7 +90,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     if (drafts !== before.drafts && draft.isWaiting()) void flush();
   });
 
-  const stopHandingOver = session.onLosingLock(() => {
+  const stopWatchingLock = session.onLosingLock(() => {
     if (shown !== null) saveDraft();
     // The other tab continues from the draft, so this one goes back to the design's text.
     batches.length = 0;
@@ -271,7 +271,7 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
       stopAwaitingDraft();
       await flush();
       stopFollowing();
-      stopHandingOver();
+      stopWatchingLock();
     },
   };
 }

@@ -95,7 +95,7 @@ export function findDisplaced(design: Design, restored: readonly ItemRef[]): rea
   const overlaps = findOverlappedCards(design, idsOf(restored), kindDirectory);
   const displaced = new Set<string>();
   for (const { id, overlapped = [] } of restored) {
-    // Of two restored cards with one position, the first keeps it.
+    // If two restored cards have one position, the first keeps it.
     if (displaced.has(id)) continue;
     for (const other of excluding(overlaps.get(id) ?? [], overlapped)) {
       const wasOverlapping = findById(restored, other)?.overlapped?.includes(id);

@@ -40,7 +40,7 @@ export function rewindSideEffects(base: Design, edited: Design, isLineEdit: bool
     });
   }
   // The oldest has the fewest side effects.
-  return candidates.findLast((past) => saysTheSame(past, edited) && isValidDesign(past)) ?? edited;
+  return candidates.findLast((past) => hasSameFacts(past, edited) && isValidDesign(past)) ?? edited;
 }
 
 function startFrom<Item>(table: Table<Item>): PastTable<Item> {
@@ -84,7 +84,7 @@ function inOrderOf<Item>(table: Table<Item>, { records }: PastTable<Item>): Tabl
   return mapRecords(table, (item, id) => records.get(id) ?? item);
 }
 
-function saysTheSame(past: Design, edited: Design): boolean {
+function hasSameFacts(past: Design, edited: Design): boolean {
   const hasSameNames = [...past.nodes.values()].every(({ id, name }) => edited.nodes.get(id)?.name === name);
   return hasSameNames && findDifferences(edited, past).length + findDifferences(past, edited).length === 0;
 }

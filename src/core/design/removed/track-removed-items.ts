@@ -112,6 +112,6 @@ function summarize({ design, items: listed }: FullDesign): RemovedItems {
   const fittingShare = maxRemovedLength / JSON.stringify(removed).length;
   if (fittingShare >= 1) return removed;
   // Items differ in size, so a margin saves most repeats.
-  const keptCount = Math.floor(items.length * fittingShare * 0.9);
-  return summarize({ design: withoutItems(design, items.slice(keptCount)), items: items.slice(0, keptCount) });
+  const fittingCount = Math.floor(items.length * fittingShare * 0.9);
+  return summarize({ design: withoutItems(design, items.slice(fittingCount)), items: items.slice(0, fittingCount) });
 }
