@@ -1,4 +1,5 @@
 import { once } from "#src/core/util/once.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { computeImageSize, readSvgSize } from "#src/io/image-size.ts";
 import { printToStderr } from "../standard-streams.ts";
 import { loadFontsFor } from "./fonts.ts";
@@ -8,7 +9,10 @@ import { fixRtlTextAnchors } from "./rtl-text-anchors.ts";
 const renderer = once(async () => {
   const binary = readOptionalWasm("@resvg/resvg-wasm", "index_bg.wasm", "PNG");
   const { initWasm, Resvg } = await import("@resvg/resvg-wasm");
-  await initWasm(binary);
+  await initWasm(binary).catch((error: unknown) => {
+    // The package outlives a reload of this module, and has no way to query its state.
+    if (!errorMessageOf(error).startsWith("Already initialized")) throw error;
+  });
   return Resvg;
 });
 
