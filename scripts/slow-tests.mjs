@@ -43,7 +43,7 @@ async function runVitest() {
 }
 
 function runE2e() {
-  const tags = isSlowOnly ? ["--grep-invert", "@quick|@prove"] : [];
+  const tags = isSlowOnly ? ["--grep-invert", "@quick"] : [];
   return testWithPlaywright(["-c", "tests/e2e", ...tags, ...(isFiltered ? e2eFiles : [])], env);
 }
 

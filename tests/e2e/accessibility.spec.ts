@@ -179,7 +179,7 @@ test("dialogs, menus, and the recovery page have no accessibility violations", a
 test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-  test("the first run, menus, and dialogs have no animations or transitions", { tag: "@prove" }, async ({ page }) => {
+  test("the first run, menus, and dialogs have no animations or transitions", async ({ page }) => {
     await page.goto("/");
     await expect(page.getByRole("button", { name: /^Blank canvas/ })).toBeVisible();
     expect(await page.evaluate(listAnimations)).toEqual([]);

@@ -41,9 +41,7 @@ async function setField(page: Page, name: string, text: string): Promise<void> {
 
 const connection = (page: Page, id: string) => page.locator(`.react-flow__edge[data-id="${id}"]`);
 
-test("the inspector sets work per journey, optional dependencies, and shared CPU cores", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the inspector sets work per journey, optional dependencies, and shared CPU cores", async ({ page }) => {
   await openHome(page);
   await dropFile(page, "shop.plimsoll.json", JSON.stringify(shop));
   await expect.poll(() => utilization(page, "Shop")).toBe(10);

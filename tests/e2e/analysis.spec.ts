@@ -115,9 +115,7 @@ test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@qu
   await expect(explanation).toHaveCount(0);
 });
 
-test("the analysis pane links to the canvas, and validates settings and requirements", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the analysis pane links to the canvas, and validates settings and requirements", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("a bottleneck selects its component, and the inspector replaces the tabs", async () => {
@@ -240,9 +238,7 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   await expect(outageRisk).toBeVisible();
 });
 
-test("the storage forecast uses the planning horizon and links to a database with no disk size", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the storage forecast uses the planning horizon and links to a database with no disk size", async ({ page }) => {
   await openTemplate(page, "Chat application");
   const forecast = await openSection(page, "Capacity estimate");
   await expect(forecast).toContainText("after 1 year");
@@ -255,7 +251,7 @@ test("the storage forecast uses the planning horizon and links to a database wit
   await expect(inspectorPane(page)).toContainText("Messages DB");
 });
 
-test("a daily peak above capacity shows its backlog and when it drains", { tag: "@prove" }, async ({ page }) => {
+test("a daily peak above capacity shows its backlog and when it drains", async ({ page }) => {
   const arrivals = { pattern: "daily", peakFactor: 2, periodMs: 86_400_000 };
   const design = {
     format: "plimsoll",

@@ -3,9 +3,7 @@ import { componentNode, loadSlider, openTemplate, savedIndicator } from "./suppo
 import { waitForRanges } from "./support/likely-ranges.ts";
 import { expect, test } from "./support/test.ts";
 
-test("screen readers announce each move of a component and a new answer, but not autosaves", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("screen readers announce each move of a component and a new answer, but not autosaves", async ({ page }) => {
   await openTemplate(page);
   await waitForRanges(page);
   await recordAnnouncements(page);

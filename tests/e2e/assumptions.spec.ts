@@ -21,7 +21,7 @@ const shop = JSON.stringify({
   ],
 });
 
-test("a default value shows its range and can be set in place", { tag: "@prove" }, async ({ page }) => {
+test("a default value shows its range and can be set in place", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);

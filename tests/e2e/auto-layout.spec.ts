@@ -39,7 +39,7 @@ test("auto layout can be canceled, and fits 29 legible names beside the pane", a
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 });
 
-test("auto layout fits 60 legible names at 1920×1080 with the pane closed", { tag: "@prove" }, async ({ page }) => {
+test("auto layout fits 60 legible names at 1920×1080 with the pane closed", async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openHome(page);
   await dropFile(page, "shop.line.txt", generateSketch(1, 60));
@@ -50,7 +50,7 @@ test("auto layout fits 60 legible names at 1920×1080 with the pane closed", { t
   await expect.poll(() => legibleNames(page)).toHaveLength(60);
 });
 
-test("a typed design stays in view until the user zooms in", { tag: "@prove" }, async ({ page }) => {
+test("a typed design stays in view until the user zooms in", async ({ page }) => {
   await openEmptyDesign(page);
   const field = page.getByRole("textbox", { name: "Quick add" });
   const type = async (lines: readonly string[]) => {

@@ -58,7 +58,7 @@ test("automatic backup rewrites the chosen file when the home page opens, until 
   expect(second.equals(await readBackupFile(page))).toBe(true);
 });
 
-test("automatic backup is not offered if the browser has no save file picker", { tag: "@prove" }, async ({ page }) => {
+test("automatic backup is not offered if the browser has no save file picker", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "showSaveFilePicker"));
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();

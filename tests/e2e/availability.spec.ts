@@ -8,9 +8,7 @@ test.beforeEach(async ({ page }) => {
   await expect(page.getByRole("button", { name: /Blank canvas/ }).first()).toBeVisible();
 });
 
-test("a realistic design has the same availability and downtime in its tile and in the Risks tab", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a realistic design has the same availability and downtime in its tile and in the Risks tab", async ({ page }) => {
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
   // Browse needs the CDN (8.8 h), and S3 and the menu database for a tenth of its requests each.
@@ -21,9 +19,7 @@ test("a realistic design has the same availability and downtime in its tile and 
   await expect(risks).toContainText(/Any impact\/year\s*24\sh/);
 });
 
-test("marking a load balancer's targets as copies lowers downtime, and can be undone", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("marking a load balancer's targets as copies lowers downtime, and can be undone", async ({ page }) => {
   await dropFile(page, "sketch.txt", "users reads 100/s -> lb -> menu service x1, order service x1");
   // One instance is down 10 min a year. A redundant pair, such as the load balancer, shares a tenth of its failures.
   const tile = metricTile(page, "Availability");

@@ -2,9 +2,7 @@ import { openSection, openTab, paneSection } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a small sketch names its machines, and a commitment discount shows in the arithmetic", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a small sketch names its machines, and a commitment discount shows in the arithmetic", async ({ page }) => {
   await openHome(page);
   await dropFile(page, "hobby.line.txt", "users 10k/day -> alb: 50 KB responses\nalb -> api -> postgres, s3");
   await expect(await openTab(page, "Assumptions")).toContainText("db.t3.micro", { timeout: 30_000 });

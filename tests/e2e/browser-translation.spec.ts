@@ -2,7 +2,7 @@ import { analysisTab, answer, openTab, visitEverySection } from "./support/analy
 import { currentLoad, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("browser translation leaves metrics correct and breaks no pane", { tag: "@prove" }, async ({ page }) => {
+test("browser translation leaves metrics correct and breaks no pane", async ({ page }) => {
   await openTemplate(page);
   await page.evaluate(translate);
   await expect(page.getByRole("button", { name: /^‹p99 latency/ })).toBeVisible();
@@ -27,7 +27,7 @@ test("browser translation leaves metrics correct and breaks no pane", { tag: "@p
 test.describe("a pane that throws while rendering", () => {
   test.use({ expectedFaults: /removeChild|not a child of this node/ });
 
-  test("recovers automatically on the next update", { tag: "@prove" }, async ({ page }) => {
+  test("recovers automatically on the next update", async ({ page }) => {
     await openTemplate(page);
     // Emulates a browser extension that removed the DOM node that the next tab replaces.
     await page.locator("[data-region=pane]").evaluate((pane) => {

@@ -4,9 +4,7 @@ import { componentNode, loadSlider, openTemplate, utilization } from "./support/
 import { expect, test } from "./support/test.ts";
 import { openQuestion, whatIfPanel } from "./support/what-if.ts";
 
-test("a capacity plan explains each instance count and applies in one undo step", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
   await openTemplate(page);
   // A plan never changes the shard count, so give the database enough shards for 3× peak load.
   await componentNode(page, "Links DB").click();
@@ -90,9 +88,7 @@ test("the load slider previews the scaling plan, which applies in one undo step"
   });
 });
 
-test("a range is listed as an uncertain input, which links to its field", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a range is listed as an uncertain input, which links to its field", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Redirect API").click();
   const rangeButton = page.getByRole("button", { name: "Add range for capacity per instance" });
@@ -131,7 +127,7 @@ test("a range is listed as an uncertain input, which links to its field", {
   await expect(row).toBeVisible({ timeout: 30_000 });
 });
 
-test("latency is traced to the components and settings that cause it", { tag: "@prove" }, async ({ page }) => {
+test("latency is traced to the components and settings that cause it", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("a metric explains its likely range", async () => {

@@ -4,7 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a card resizes by mouse, by keyboard, and for its description", { tag: "@prove" }, async ({ page }) => {
+test("a card resizes by mouse, by keyboard, and for its description", async ({ page }) => {
   const nodes = [{ id: "api", kind: "service", name: "API", position: { x: 0, y: 0 } }];
   await openHome(page);
   await dropFile(page, "api.plimsoll.json", JSON.stringify({ format: "plimsoll", version: 1, nodes }));

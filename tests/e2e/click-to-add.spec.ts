@@ -2,9 +2,7 @@ import { boxOf, openEmptyDesign } from "./support/canvas.ts";
 import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a component picked from the palette follows the pointer, and Shift-click places several", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a component picked from the palette follows the pointer, and Shift-click places several", async ({ page }) => {
   await openEmptyDesign(page);
   const entry = page.getByLabel("Component palette").getByRole("button", { name: "Queue", exact: true });
   await entry.click();

@@ -17,9 +17,9 @@ async function expectInView(page: Page, locator: Locator): Promise<void> {
   }).toPass();
 }
 
-test("a pasted design fills an empty design, or adds its components to the visible area of another", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a pasted design fills an empty design, or adds its components to the visible area of another", async ({
+  page,
+}) => {
   await openTemplate(page);
   const file = await captureDownload(page, () => page.keyboard.press("Control+Shift+S"));
   const text = file.bytes.toString("utf8");
@@ -47,7 +47,7 @@ test("a pasted design fills an empty design, or adds its components to the visib
   await expect(componentNodes(page)).toHaveCount(count);
 });
 
-test("pasted plain text becomes a text item or a note at the pointer", { tag: "@prove" }, async ({ page }) => {
+test("pasted plain text becomes a text item or a note at the pointer", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("plain text", async () => {
@@ -76,7 +76,7 @@ test("pasted plain text becomes a text item or a note at the pointer", { tag: "@
   });
 });
 
-test("the undo label for deleting a region counts its components", { tag: "@prove" }, async ({ page }) => {
+test("the undo label for deleting a region counts its components", async ({ page }) => {
   await openEmptyDesign(page);
   await addComponent(page, "region");
   const region = page.getByRole("group", { name: /^Region, / });

@@ -86,9 +86,9 @@ test("the recovery page loads no application code", async ({ page, request }) =>
   );
 });
 
-test("the idle home page starts the analysis worker, and the analysis tabs load only when a design has components", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the idle home page starts the analysis worker, and the analysis tabs load only when a design has components", async ({
+  page,
+}) => {
   const requested: string[] = [];
   page.on("request", (pageRequest) => requested.push(pageRequest.url()));
   const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));

@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a group collapses into one card, and finding a member expands it again", { tag: "@prove" }, async ({ page }) => {
+test("a group collapses into one card, and finding a member expands it again", async ({ page }) => {
   await openHome(page);
   await dropFile(page, "shop.plimsoll.json", JSON.stringify(groupedShop));
   const orders = componentNode(page, "Orders");

@@ -2,7 +2,7 @@ import { addComponent, boxOf, componentNodes, connections, openEmptyDesign } fro
 import { componentNode, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the command palette adds components and explains unavailable commands", { tag: "@prove" }, async ({ page }) => {
+test("the command palette adds components and explains unavailable commands", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("an unavailable command shows the reason and runs nothing else", async () => {
@@ -45,10 +45,7 @@ test("the command palette adds components and explains unavailable commands", { 
   });
 });
 
-test("the command palette has every export and menu action, and opens the manual", { tag: "@prove" }, async ({
-  page,
-  context,
-}) => {
+test("the command palette has every export and menu action, and opens the manual", async ({ page, context }) => {
   await openTemplate(page);
   const labels = [
     ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown", "Export simulation as GIF"],
@@ -83,9 +80,9 @@ test("the command palette has every export and menu action, and opens the manual
   await expect(manual.getByRole("link", { name: "Getting started" }).first()).toBeVisible();
 });
 
-test("Enter adds the first component search result, and dropping a connection on empty canvas opens the same search", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("Enter adds the first component search result, and dropping a connection on empty canvas opens the same search", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   const search = page.getByRole("searchbox", { name: "Search components" });
   for (const [query, name] of [

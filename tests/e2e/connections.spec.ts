@@ -48,7 +48,7 @@ test("a connection can be labeled by mouse and by keyboard", async ({ page }) =>
   await expect(connection(page, /^Client to Service, .*book/)).toBeVisible();
 });
 
-test("a connection can be reversed and rerouted", { tag: "@prove" }, async ({ page }) => {
+test("a connection can be reversed and rerouted", async ({ page }) => {
   const edge = await drawPair(page);
 
   await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
@@ -88,7 +88,7 @@ test("a connection can be reversed and rerouted", { tag: "@prove" }, async ({ pa
   });
 });
 
-test("a connection's label and end can be moved by mouse and by keyboard", { tag: "@prove" }, async ({ page }) => {
+test("a connection's label and end can be moved by mouse and by keyboard", async ({ page }) => {
   const edge = await drawPair(page);
   const middle = await pointOn(edge);
   await page.mouse.dblclick(middle.x, middle.y);
@@ -111,7 +111,7 @@ test("a connection's label and end can be moved by mouse and by keyboard", { tag
   await expect.poll(async () => (await end()).y).toBeLessThan(y);
 });
 
-test("a connection accepts a dropped component and stays visible at any zoom", { tag: "@prove" }, async ({ page }) => {
+test("a connection accepts a dropped component and stays visible at any zoom", async ({ page }) => {
   const edge = await drawPair(page);
 
   await test.step("dropping a component on it inserts the component in one undo step", async () => {
@@ -143,9 +143,9 @@ test("a connection accepts a dropped component and stays visible at any zoom", {
   });
 });
 
-test("dragging one call number onto another makes the calls parallel, and a command separates them", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("dragging one call number onto another makes the calls parallel, and a command separates them", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("api -> pg, redis");
@@ -168,9 +168,7 @@ test("dragging one call number onto another makes the calls parallel, and a comm
   await expect(numbers).toHaveText(["1", "2"]);
 });
 
-test("the arrow tool attaches an annotation to a component, or connects two components", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the arrow tool attaches an annotation to a component, or connects two components", async ({ page }) => {
   await drawPair(page);
   await page.keyboard.press("Escape");
   await selectArrowTool(page);

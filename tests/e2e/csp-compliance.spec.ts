@@ -14,11 +14,7 @@ import { expect, test } from "./support/test.ts";
  * Visits every feature under the production Content Security Policy. The test fixture fails on any violation or page
  * error.
  */
-test("no feature violates the Content Security Policy or calls another origin", { tag: "@prove" }, async ({
-  page,
-  context,
-  baseURL,
-}) => {
+test("no feature violates the Content Security Policy or calls another origin", async ({ page, context, baseURL }) => {
   const foreignOrigins = new Set<string>();
   context.on("request", (request) => {
     const { origin, protocol } = new URL(request.url());

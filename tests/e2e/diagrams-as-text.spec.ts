@@ -11,9 +11,7 @@ Kafka -> Mail worker x2 -> Amazon SES
 CDN # Seat maps are images
 `;
 
-test("a diagram that is pasted as text copies back as text that pastes the same", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a diagram that is pasted as text copies back as text that pastes the same", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, designText);
   await expect(componentNodes(page)).toHaveCount(11);
@@ -37,7 +35,7 @@ test("a diagram that is pasted as text copies back as text that pastes the same"
   expect((await copySelection(page)).plain).toBe(copied.plain);
 });
 
-test("pasted text becomes a note or a diagram", { tag: "@prove" }, async ({ page }) => {
+test("pasted text becomes a note or a diagram", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("text syntax can be converted to a note", async () => {

@@ -113,7 +113,7 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await expect(connections(page)).toHaveCount(2);
 });
 
-test("dragging a component into or out of a container is one undo step", { tag: "@prove" }, async ({ page }) => {
+test("dragging a component into or out of a container is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   await paletteButton(page, "More components").click();
   await paletteButton(page, "Region").click();
@@ -150,9 +150,7 @@ test("dragging a component into or out of a container is one undo step", { tag: 
   await expect(region).toHaveAccessibleName("Region, region with 1 component");
 });
 
-test("a note can be edited, moved, and deleted, and typing in it triggers no shortcuts", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a note can be edited, moved, and deleted, and typing in it triggers no shortcuts", async ({ page }) => {
   await openEmptyDesign(page);
   await paletteButton(page, "Service").click();
   await page.mouse.click(420, 200);

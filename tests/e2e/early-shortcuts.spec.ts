@@ -19,13 +19,13 @@ async function pressOnRender(page: Page, selector: string, key: string): Promise
   );
 }
 
-test("the template search shortcut works as soon as the field renders", { tag: "@prove" }, async ({ page }) => {
+test("the template search shortcut works as soon as the field renders", async ({ page }) => {
   await pressOnRender(page, "input[type=search]", "/");
   await page.goto("/#/templates");
   await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeFocused();
 });
 
-test("canvas shortcuts work as soon as the editor renders", { tag: "@prove" }, async ({ page }) => {
+test("canvas shortcuts work as soon as the editor renders", async ({ page }) => {
   await pressOnRender(page, "[data-region=canvas]", "/");
   await page.goto("/");
   await page.getByRole("button", { name: /^Blank canvas/ }).click();

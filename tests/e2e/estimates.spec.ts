@@ -7,9 +7,7 @@ import { expect, test } from "./support/test.ts";
 const trafficGroup = (page: Page) =>
   page.locator("details", { has: page.locator("summary", { hasText: /^Traffic$/ }) });
 
-test("setting a requirement adds estimates with formulas, and undo removes them", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("setting a requirement adds estimates with formulas, and undo removes them", async ({ page }) => {
   await openTemplate(page, "Chat application");
   await openSection(page, "Capacity estimate");
   await expect(page.getByText(/at peak, 438.TB stored/)).toBeVisible();
@@ -29,9 +27,7 @@ test("setting a requirement adds estimates with formulas, and undo removes them"
   await expect(writes).toHaveCount(0);
 });
 
-test("the selection guide ranks options with sources, and applies one in one undo step", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the selection guide ranks options with sources, and applies one in one undo step", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Redirect API").click();
   await openSection(page, "Capacity estimate");
@@ -67,7 +63,7 @@ test("the selection guide ranks options with sources, and applies one in one und
   await expect(page.getByLabel("Strategy", { exact: true })).toHaveValue("write-around");
 });
 
-test("requirements set the traffic until the user enters a rate", { tag: "@prove" }, async ({ page }) => {
+test("requirements set the traffic until the user enters a rate", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: "Blank canvas" }).click();
   await openSection(page, "Capacity estimate");

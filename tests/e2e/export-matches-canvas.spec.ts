@@ -65,48 +65,46 @@ async function compareCells({ images, cells, size }: Comparison) {
   });
 }
 
-test(
-  "every object type and style looks the same on the canvas and in an export, in both themes",
-  { tag: "@prove" },
-  async ({ page }, info) => {
-    test.slow();
-    await openHome(page);
-    await dropFile(page, "styles.plimsoll.json", sampleSheet());
-    const first = page.locator(".react-flow__node[data-id=a0]");
-    await expect(first).toBeVisible();
-    await analysisButton(page).click();
-    await runCommand(page, "Zoom to 100%");
-    const box = await settledBoxOf(first);
-    expect(await currentZoom(page)).toBe(1);
-    const origin = { x: box.x - 28, y: box.y - 28 };
-    const cells = samples.map(({ family }, index) => {
-      const { x, y } = cellOrigin(index);
-      return { family, x: Math.round(origin.x + x), y: Math.round(origin.y + y) };
-    });
+test("every object type and style looks the same on the canvas and in an export, in both themes", async ({
+  page,
+}, info) => {
+  test.slow();
+  await openHome(page);
+  await dropFile(page, "styles.plimsoll.json", sampleSheet());
+  const first = page.locator(".react-flow__node[data-id=a0]");
+  await expect(first).toBeVisible();
+  await analysisButton(page).click();
+  await runCommand(page, "Zoom to 100%");
+  const box = await settledBoxOf(first);
+  expect(await currentZoom(page)).toBe(1);
+  const origin = { x: box.x - 28, y: box.y - 28 };
+  const cells = samples.map(({ family }, index) => {
+    const { x, y } = cellOrigin(index);
+    return { family, x: Math.round(origin.x + x), y: Math.round(origin.y + y) };
+  });
 
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme });
-      const screenshot = await page.screenshot({ path: info.outputPath(`${colorScheme}.png`), animations: "disabled" });
-      await runCommand(page, "Image export options");
-      await page.getByRole("radio", { name: colorScheme }).check({ force: true });
-      await page.getByRole("radio", { name: "Canvas" }).check({ force: true });
-      const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: "Download SVG" }).click());
-      await page.keyboard.press("Escape");
-      await page.mouse.move(0, 0);
-      writeFileSync(info.outputPath(`${colorScheme}.svg`), bytes);
-      const [, left, top] = /viewBox="(\S+) (\S+)/.exec(bytes.toString()) ?? [];
-      const svgOrigin = { x: origin.x + Number(left), y: origin.y + Number(top) };
-      const images = [
-        { url: `data:image/png;base64,${screenshot.toString("base64")}`, x: 0, y: 0 },
-        { url: `data:image/svg+xml;base64,${bytes.toString("base64")}`, ...svgOrigin },
-      ];
-      const results = await page.evaluate(compareCells, { images, cells, size: cellSize });
-      const mismatches = results.flatMap(({ difference, confusedWith }, index) => {
-        const name = `${samples[index]?.family} ${samples[index]?.value}`;
-        if (confusedWith >= 0) return `${name} looks like ${samples[confusedWith]?.value}`;
-        return difference <= tolerance ? [] : `${name} differs by ${difference.toFixed(3)}`;
-      });
-      expect.soft(mismatches, colorScheme).toEqual([]);
-    }
-  },
-);
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme });
+    const screenshot = await page.screenshot({ path: info.outputPath(`${colorScheme}.png`), animations: "disabled" });
+    await runCommand(page, "Image export options");
+    await page.getByRole("radio", { name: colorScheme }).check({ force: true });
+    await page.getByRole("radio", { name: "Canvas" }).check({ force: true });
+    const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: "Download SVG" }).click());
+    await page.keyboard.press("Escape");
+    await page.mouse.move(0, 0);
+    writeFileSync(info.outputPath(`${colorScheme}.svg`), bytes);
+    const [, left, top] = /viewBox="(\S+) (\S+)/.exec(bytes.toString()) ?? [];
+    const svgOrigin = { x: origin.x + Number(left), y: origin.y + Number(top) };
+    const images = [
+      { url: `data:image/png;base64,${screenshot.toString("base64")}`, x: 0, y: 0 },
+      { url: `data:image/svg+xml;base64,${bytes.toString("base64")}`, ...svgOrigin },
+    ];
+    const results = await page.evaluate(compareCells, { images, cells, size: cellSize });
+    const mismatches = results.flatMap(({ difference, confusedWith }, index) => {
+      const name = `${samples[index]?.family} ${samples[index]?.value}`;
+      if (confusedWith >= 0) return `${name} looks like ${samples[confusedWith]?.value}`;
+      return difference <= tolerance ? [] : `${name} differs by ${difference.toFixed(3)}`;
+    });
+    expect.soft(mismatches, colorScheme).toEqual([]);
+  }
+});

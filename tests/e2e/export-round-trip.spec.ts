@@ -61,7 +61,7 @@ const invalidFiles = [
   },
 ] as const;
 
-test("reports match the screen, and invalid files change nothing", { tag: "@prove" }, async ({ page }) => {
+test("reports match the screen, and invalid files change nothing", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("an invalid file is rejected with its line and path", async () => {

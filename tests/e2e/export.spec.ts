@@ -85,10 +85,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   await expect(designName(page)).toHaveValue(title);
 });
 
-test("exported images can be copied, and use the bundled font and logos", { tag: "@prove" }, async ({
-  page,
-  context,
-}) => {
+test("exported images can be copied, and use the bundled font and logos", async ({ page, context }) => {
   await openTemplate(page, title);
 
   await test.step("a PNG and an SVG render text in the same font", async () => {
@@ -155,7 +152,7 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
   });
 });
 
-test("Share exports the open sequence as an image and as Mermaid", { tag: "@prove" }, async ({ page }) => {
+test("Share exports the open sequence as an image and as Mermaid", async ({ page }) => {
   await openTemplate(page, title);
   await openJourney(page, "Read a record");
   await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
@@ -173,7 +170,7 @@ test("Share exports the open sequence as an image and as Mermaid", { tag: "@prov
   expect(file.bytes.toString()).toContain("sequenceDiagram");
 });
 
-test("Selection only limits a PNG, an SVG, and a PDF to the selected items", { tag: "@prove" }, async ({ page }) => {
+test("Selection only limits a PNG, an SVG, and a PDF to the selected items", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await openTemplate(page, title);
   await componentNode(page, "Read balancer").click();

@@ -119,9 +119,7 @@ test("drawing 8 components by mouse and reading their metrics and risks takes at
   await expect.poll(() => coveredComponents(page)).toEqual([]);
 });
 
-test("editing journeys, failing a cache, fixing a risk, and sharding each take a few actions", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("editing journeys, failing a cache, fixing a risk, and sharding each take a few actions", async ({ page }) => {
   // The simulation plays in real time.
   test.slow();
   await tasks.openSketch(page);
@@ -176,9 +174,7 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
   });
 });
 
-test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });

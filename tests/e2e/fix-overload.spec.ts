@@ -36,9 +36,7 @@ async function applyEachFix(page: Page, input: Input) {
   }
 }
 
-test("by mouse, a user overloads a new database and applies each fix with one click", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("by mouse, a user overloads a new database and applies each fix with one click", async ({ page }) => {
   await openEmptyDesign(page);
   const dragTo = async (source: Locator, x: number, y = 400) => {
     await source.hover();

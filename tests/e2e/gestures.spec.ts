@@ -32,7 +32,7 @@ async function isNear(
   return Math.abs(position.x - x) <= 1 && Math.abs(position.y - y) <= 1;
 }
 
-test("modifier keys change what a drag and the wheel do", { tag: "@prove" }, async ({ page }) => {
+test("modifier keys change what a drag and the wheel do", async ({ page }) => {
   await drawClientAndService(page);
 
   await test.step("Space or the middle button pans the view", async () => {
@@ -95,7 +95,7 @@ test("modifier keys change what a drag and the wheel do", { tag: "@prove" }, asy
   });
 });
 
-test("a dragged component stays under the pointer", { tag: "@prove" }, async ({ page }) => {
+test("a dragged component stays under the pointer", async ({ page }) => {
   await drawClientAndService(page);
   await runCommand(page, "snapping");
 

@@ -4,9 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("Ctrl+G, Enter reuses the last container type and starts renaming the container", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("Ctrl+G, Enter reuses the last container type and starts renaming the container", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web->api");
@@ -27,9 +25,7 @@ test("Ctrl+G, Enter reuses the last container type and starts renaming the conta
   }
 });
 
-test("Ctrl+G, R groups three components in a region, and ungrouping moves nothing", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("Ctrl+G, R groups three components in a region, and ungrouping moves nothing", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web->api->pg");

@@ -72,7 +72,7 @@ test("the guide opens from the command palette and from a component's documentat
   await expectAccessible(page, "the comparison table", "dialog[open]");
 });
 
-test("every guide page fits without scrolling", { tag: "@prove" }, async ({ page }) => {
+test("every guide page fits without scrolling", async ({ page }) => {
   test.slow();
   const guide = guidePane(page);
   await clickMenuItem(page, "System design guide");

@@ -32,7 +32,7 @@ async function expectRouted(page: Page): Promise<void> {
   await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
 }
 
-test("four journeys get their services in at most 12 clicks", { tag: "@prove" }, async ({ page }) => {
+test("four journeys get their services in at most 12 clicks", async ({ page }) => {
   const input = new InputCounter(page);
   const section = paneSection(page, "Journeys");
   for (const [journey, label] of services) {
@@ -53,7 +53,7 @@ test("four journeys get their services in at most 12 clicks", { tag: "@prove" },
   await expect(search).toHaveAccessibleName(/ 1,000\s/);
 });
 
-test("a new connection joins the selected journey, or offers to", { tag: "@prove" }, async ({ page }) => {
+test("a new connection joins the selected journey, or offers to", async ({ page }) => {
   await openSection(page, "Handled by");
   for (const [journey, label] of services) await page.getByLabel(`${journey} is handled by`).selectOption({ label });
   await openTab(page, "Overview");

@@ -4,9 +4,9 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { forcedColors: "active" } });
 
-test("in high contrast mode, bars and tracks differ from their background, and overloaded cards are inverted", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("in high contrast mode, bars and tracks differ from their background, and overloaded cards are inverted", async ({
+  page,
+}) => {
   await openTemplate(page);
   const overloaded = componentNode(page, "Redirect API");
   for (let step = 0; step < 12; step++) await loadSlider(page).press("ArrowRight");

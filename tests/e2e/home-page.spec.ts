@@ -1,9 +1,9 @@
 import { componentNode, designName, openTemplate, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", async ({
+  page,
+}) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
@@ -21,9 +21,9 @@ test("the home page reopens the last design, shows its max throughput, and start
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
 
-test("the home page opens templates from the command palette, sorts designs, and starts each exercise", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the home page opens templates from the command palette, sorts designs, and starts each exercise", async ({
+  page,
+}) => {
   const names = page.getByRole("link", { name: /^Open / });
   const open = async (query: string, name: string) => {
     await page.keyboard.press(query === "chat" ? "/" : "Control+k");

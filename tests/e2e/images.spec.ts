@@ -51,7 +51,7 @@ async function expectCenteredAt(locator: Locator, x: number, y: number): Promise
   expect(Math.abs(box.y + box.height / 2 - y)).toBeLessThan(10);
 }
 
-test("pasted and dropped images survive a resize and a reload", { tag: "@prove" }, async ({ page }) => {
+test("pasted and dropped images survive a resize and a reload", async ({ page }) => {
   const requested: string[] = [];
   page.on("request", (request) => requested.push(new URL(request.url()).pathname));
   await openEmptyDesign(page);
@@ -104,7 +104,7 @@ test("pasted and dropped images survive a resize and a reload", { tag: "@prove" 
   expect(savedPhoto).not.toMatch(/Taken at|Exif/);
 });
 
-test("an image and its alt text are exported, and form one undo step", { tag: "@prove" }, async ({ page }) => {
+test("an image and its alt text are exported, and form one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   await insertImage(page, screenshot());
   await page.getByRole("button", { name: "Add alt text" }).click();
@@ -152,9 +152,9 @@ test("images survive a copy to another design and the loss of the database", asy
   await expect(page.getByText(/Restored (?:a|\d+) lost designs?/)).toBeVisible();
 });
 
-test("the 9 key adds an image file, offers to resize a large one, and rejects an unsupported format", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the 9 key adds an image file, offers to resize a large one, and rejects an unsupported format", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   // Random noise doesn't compress in any format.
   const noise = await page.evaluate(async () => {

@@ -43,7 +43,7 @@ test("a dropped file and its exported PNG open as new designs without replacing 
   await expect(page.getByRole("link", { name: "Open From a file" })).toHaveCount(2);
 });
 
-test("a dropped file reports errors or import notes", { tag: "@prove" }, async ({ page }) => {
+test("a dropped file reports errors or import notes", async ({ page }) => {
   await page.goto("/");
 
   await test.step("an invalid file shows the error location and stores nothing", async () => {
@@ -83,9 +83,7 @@ test("a dropped file reports errors or import notes", { tag: "@prove" }, async (
   });
 });
 
-test("a file without positions shows a loading message, then fits the whole diagram in view", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a file without positions shows a loading message, then fits the whole diagram in view", async ({ page }) => {
   const wide = JSON.stringify({
     ...JSON.parse(file),
     nodes: ["client", "api", ...Array.from({ length: 12 }, (_, index) => `part-${index}`)].map((id) => ({

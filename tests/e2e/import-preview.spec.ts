@@ -74,7 +74,7 @@ test.describe("on a first visit", () => {
   });
 });
 
-test("traces update the open design in one undo step", { tag: "@prove" }, async ({ page }) => {
+test("traces update the open design in one undo step", async ({ page }) => {
   await importCompose(page);
   const before = await onlyDesign(page);
   await dropFile(page, "traces.json", traces);
@@ -166,7 +166,7 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
   await expect(componentNode(page, "Stripe")).toHaveCount(0);
 });
 
-test("a folder, added files, and pages change the preview", { tag: "@prove" }, async ({ page }, testInfo) => {
+test("a folder, added files, and pages change the preview", async ({ page }, testInfo) => {
   await openHome(page);
 
   await test.step("a dropped folder is read without its dependencies", async () => {
@@ -326,7 +326,7 @@ test("a load test result calibrates a design in one undo step", async ({ page })
   });
 });
 
-test("a diagram without lines gives the next step after a rate", { tag: "@prove" }, async ({ page }) => {
+test("a diagram without lines gives the next step after a rate", async ({ page }) => {
   await openHome(page);
   await dropFile(page, "boxes.mmd", "flowchart LR\n  Users\n  API\n");
   await expect(preview(page)).toContainText("Enter a rate");

@@ -52,7 +52,7 @@ for (const design of designsFrom(1)) {
 for (const design of designsFrom(2)) {
   test.describe(() => {
     test.use({ hasTouch: true, isMobile: true, viewport: { width: 820, height: 1180 } });
-    test(`draws ${design.name} by touch`, { tag: "@prove" }, async ({ page }) => {
+    test(`draws ${design.name} by touch`, async ({ page }) => {
       await openEmptyDesign(page);
       await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
       await drawWithPointer(page, design, (target) => target.tap());

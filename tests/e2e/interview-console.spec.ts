@@ -176,7 +176,7 @@ withoutRelay(
   },
 );
 
-test("an interview started from a link is recorded, and scored in another browser", { tag: "@prove" }, async ({
+test("an interview started from a link is recorded, and scored in another browser", async ({
   page,
   browser,
   baseURL,

@@ -69,7 +69,7 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   await expect(page.getByText("Reference", { exact: true })).toHaveCount(0);
 });
 
-test("a remote candidate defines the journeys of a prompt", { tag: "@prove" }, async ({ page, browser }) => {
+test("a remote candidate defines the journeys of a prompt", async ({ page, browser }) => {
   await page.goto("/#/practise/");
   await page.getByLabel("Your own prompt").fill(prompt);
   await pressButton(page, "Interview someone");
@@ -95,11 +95,7 @@ test("a remote candidate defines the journeys of a prompt", { tag: "@prove" }, a
   await candidate.close();
 });
 
-test("a design becomes a take-home question without its answers", { tag: "@prove" }, async ({
-  page,
-  browser,
-  baseURL,
-}) => {
+test("a design becomes a take-home question without its answers", async ({ page, browser, baseURL }) => {
   await page.goto("/");
   await pressButton(page, /^Blank canvas/);
   await expect(designName(page)).toBeVisible();

@@ -100,9 +100,7 @@ test("a careful ride-hailing attempt repairs its failures and reaches senior", a
   await expect(region(page, "Your interviews")).toContainText("Reached senior");
 });
 
-test("facts, hints, and metrics appear only on request, and a draft survives a reload", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("facts, hints, and metrics appear only on request, and a draft survives a reload", async ({ page }) => {
   await startInterview(page);
   await send(page, "What's the read/write ratio?");
   await pressButton(page, "Not what I meant");
@@ -140,7 +138,7 @@ test("facts, hints, and metrics appear only on request, and a draft survives a r
   await expect(page.getByRole("menuitem", { name: "Traffic grows", disabled: true })).toBeVisible();
 });
 
-test("the timer pauses, counts past the limit, and resumes after a reload", { tag: "@prove" }, async ({ page }) => {
+test("the timer pauses, counts past the limit, and resumes after a reload", async ({ page }) => {
   await page.clock.install();
   await startInterview(page);
   await goToPhase(page, "Design");

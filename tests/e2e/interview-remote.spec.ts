@@ -189,7 +189,7 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await Promise.all([candidate.context().close(), latecomer.context().close()]);
 });
 
-test("an interview room survives reloads, shares notes, and admits one candidate", { tag: "@prove" }, async ({
+test("an interview room survives reloads, shares notes, and admits one candidate", async ({
   page: interviewer,
   browser,
   faults,

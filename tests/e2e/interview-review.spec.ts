@@ -82,9 +82,7 @@ test("a review shows the level, next steps, and reference, and replays by keyboa
   await expect(components(page)).toHaveCount(3);
 });
 
-test("the reference solution meets its last condition after its database gets more shards", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the reference solution meets its last condition after its database gets more shards", async ({ page }) => {
   // The recording is a version 1 fixture, so its question keeps the original wording.
   await openRecording(page, recordingText.replace('"level":"senior"', '"level":"staff"'));
   await pressButton(page, "Menu");
@@ -117,9 +115,11 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   await expect(componentNode(page, "Click counter")).toBeVisible();
 });
 
-test("importing a backup restores a running interview and a goal, and a second import adds nothing", {
-  tag: "@prove",
-}, async ({ page, browser, baseURL }) => {
+test("importing a backup restores a running interview and a goal, and a second import adds nothing", async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   await page.clock.install();
   await startInterview(page);
   await goToPhase(page, "Design");
@@ -170,9 +170,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await other.close();
 });
 
-test("a custom question opens from a file, and a corrupt recording reports the path of its error", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a custom question opens from a file, and a corrupt recording reports the path of its error", async ({ page }) => {
   await page.goto("/");
   await expect(button(page, /^Blank canvas/)).toBeVisible();
   await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
@@ -231,7 +229,7 @@ test.describe(() => {
   });
 });
 
-test("a second attempt shows what changed, and leads to the next question", { tag: "@prove" }, async ({ page }) => {
+test("a second attempt shows what changed, and leads to the next question", async ({ page }) => {
   async function attempt(sketch: string): Promise<void> {
     await goToPhase(page, "Design");
     await quickAdd(page, sketch);
@@ -247,7 +245,7 @@ test("a second attempt shows what changed, and leads to the next question", { ta
   await expect(currentPhase(page)).toHaveText("Scope");
 });
 
-test("a route that's corrected in the review is scored again", { tag: "@prove" }, async ({ page }) => {
+test("a route that's corrected in the review is scored again", async ({ page }) => {
   await startInterview(page);
   await goToPhase(page, "Design");
   await quickAdd(page, "Browsers -> lb -> api -> dynamodb, cassandra");

@@ -54,9 +54,6 @@ test("a friend joins through a TLS tunnel that keeps the Host header", async ({ 
   await inviteThroughTunnel(browser, baseURL, false);
 });
 
-test("a friend joins through a TLS tunnel that rewrites the Host header", { tag: "@prove" }, async ({
-  browser,
-  baseURL,
-}) => {
+test("a friend joins through a TLS tunnel that rewrites the Host header", async ({ browser, baseURL }) => {
   await inviteThroughTunnel(browser, baseURL, true);
 });

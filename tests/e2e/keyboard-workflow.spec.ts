@@ -86,9 +86,7 @@ test("a user can open a template, scale its bottleneck, and export it with only 
   });
 });
 
-test("a user can draw 9 components and read their metrics with only the keyboard", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a user can draw 9 components and read their metrics with only the keyboard", async ({ page }) => {
   await page.goto("/");
   await tabTo(page, page.getByRole("button", { name: /^Blank canvas/ }));
   await page.keyboard.press("Enter");
@@ -126,9 +124,7 @@ test("a user can draw 9 components and read their metrics with only the keyboard
   await expect(connections(page)).toHaveCount(8);
 });
 
-test("a user can edit journeys, fail a cache, fix a risk, and shard with only the keyboard", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a user can edit journeys, fail a cache, fix a risk, and shard with only the keyboard", async ({ page }) => {
   // The simulation plays in real time.
   test.slow();
   await tasks.openSketch(page);
@@ -209,9 +205,7 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
   });
 });
 
-test("Alt+arrow keys follow connections between components, and focus is visible", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("Alt+arrow keys follow connections between components, and focus is visible", async ({ page }) => {
   await page.goto("/#/templates");
   await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeVisible();
   await page.keyboard.press("/");
@@ -229,7 +223,7 @@ test("Alt+arrow keys follow connections between components, and focus is visible
   await expectVisibleFocus(componentNode(page, "Users"));
 });
 
-test("regions and tooltips are reachable by keyboard", { tag: "@prove" }, async ({ page }) => {
+test("regions and tooltips are reachable by keyboard", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("F6 cycles through the regions, and the palette is one tab stop", async () => {

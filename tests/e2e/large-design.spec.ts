@@ -3,9 +3,9 @@ import { metricTile, openTab } from "./support/analysis-pane.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a design with 1,000 components shows utilization first and computes the load curve on demand", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a design with 1,000 components shows utilization first and computes the load curve on demand", async ({
+  page,
+}) => {
   test.slow();
   // Delays all analysis results except utilization until the test releases them. On a fast machine, the intermediate
   // state is otherwise too brief to observe.

@@ -2,9 +2,9 @@ import { openLarge } from "../bench/support/gestures.ts";
 import { boxOf, connections, drag } from "./support/canvas.ts";
 import { expect, test } from "./support/test.ts";
 
-test("batched connections in a large diagram follow their components and respond to mouse and keyboard", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("batched connections in a large diagram follow their components and respond to mouse and keyboard", async ({
+  page,
+}) => {
   await openLarge(page, "/", 150);
   const nodeById = (id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
   const bundles = page.locator("[data-bundled]");

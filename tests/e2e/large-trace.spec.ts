@@ -18,7 +18,7 @@ function buildTraceDesign(): string {
   });
 }
 
-test("a design with large arrival traces saves and reopens", { tag: "@prove" }, async ({ page }) => {
+test("a design with large arrival traces saves and reopens", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
   await dropFile(page, "replay.plimsoll.json", buildTraceDesign());

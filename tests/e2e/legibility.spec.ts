@@ -102,9 +102,7 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
   return zoomOf(page);
 }
 
-test("categories differ in shape, and text is legible and not truncated at any zoom", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("categories differ in shape, and text is legible and not truncated at any zoom", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   // At this size, the fitted cards still have their icons.
@@ -153,9 +151,7 @@ async function measureNameSize(page: Page): Promise<number> {
   return Math.min(...names.map(({ size }) => size));
 }
 
-test("an 11-component diagram is legible on a laptop, a tablet, and a projector", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("an 11-component diagram is legible on a laptop, a tablet, and a projector", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, ticketBooking(1000));

@@ -116,7 +116,7 @@ function longTasksSince(page: Page, mark: string): Promise<readonly number[]> {
   );
 }
 
-test("a short simulation refines the latency after the load settles", { tag: "@prove" }, async ({ page }) => {
+test("a short simulation refines the latency after the load settles", async ({ page }) => {
   const server = (latencyMs: number, more: object) => ({
     concurrency: 1,
     latencyMs,

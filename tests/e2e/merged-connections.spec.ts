@@ -10,9 +10,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 const layerOf = (connection: Locator): Promise<number> =>
   connection.locator("..").evaluate((svg) => Number(getComputedStyle(svg).zIndex));
 
-test("a connection in a trunk can be inspected, selected, and highlighted on its own", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a connection in a trunk can be inspected, selected, and highlighted on its own", async ({ page }) => {
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);

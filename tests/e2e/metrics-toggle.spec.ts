@@ -12,9 +12,7 @@ async function openTicketBooking(page: Page): Promise<void> {
   await expect(savedIndicator(page)).toBeVisible();
 }
 
-test("a design shows no metrics until its client has a rate, which takes five keystrokes", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a design shows no metrics until its client has a rate, which takes five keystrokes", async ({ page }) => {
   await openTicketBooking(page);
   const metrics = componentNodes(page)
     .getByText(/\d\s?%|\d\/s|^p99/u)
@@ -30,9 +28,7 @@ test("a design shows no metrics until its client has a rate, which takes five ke
   await expect(page.getByPlaceholder("Requests per second")).toBeHidden();
 });
 
-test("Analyze toggles the metrics and the pane, and the choice is saved per design", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("Analyze toggles the metrics and the pane, and the choice is saved per design", async ({ page }) => {
   await openTicketBooking(page);
   // The design has no request rate yet, so "=" prompts for one.
   await page.keyboard.press("=");
@@ -68,9 +64,7 @@ test("Analyze toggles the metrics and the pane, and the choice is saved per desi
   await expectAnalysis(true);
 });
 
-test("Simulate without traffic offers a client, asks for its rate, and then starts", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("Simulate without traffic offers a client, asks for its rate, and then starts", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "api -> postgres\nlb -> api");
   await page.getByRole("button", { name: "Simulate", exact: true }).click();

@@ -2,9 +2,7 @@ import { readFileSync } from "node:fs";
 import { captureDownload, clickMenuItem } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the model accuracy page lists each model's error, sorts by it, and downloads as Markdown", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the model accuracy page lists each model's error, sorts by it, and downloads as Markdown", async ({ page }) => {
   await page.goto("/");
   await clickMenuItem(page, "Model accuracy");
   await expect(page.getByRole("heading", { name: "Model accuracy", level: 1 })).toBeVisible();

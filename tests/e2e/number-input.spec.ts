@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 
 const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
 
-test("number fields accept units and local formats", { tag: "@prove" }, async ({ page }) => {
+test("number fields accept units and local formats", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("an empty field uses the unit of its placeholder", async () => {

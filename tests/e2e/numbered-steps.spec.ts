@@ -2,7 +2,7 @@ import { openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("step numbers replace call numbers on a sketch, in one undo step", { tag: "@prove" }, async ({ page }) => {
+test("step numbers replace call numbers on a sketch, in one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("client -> api -> redis, pg");

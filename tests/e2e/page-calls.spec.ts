@@ -20,7 +20,7 @@ test.beforeEach(async ({ page }) => {
   await quickAdd(page, text);
 });
 
-test("a page names its services, and loses its call to a deleted one", { tag: "@prove" }, async ({ page }) => {
+test("a page names its services, and loses its call to a deleted one", async ({ page }) => {
   const entry = page.getByRole("group", { name: /^App to Gateway/ });
   await page.keyboard.press("Escape");
   await page.locator('[data-id="news"]').click();

@@ -3,7 +3,7 @@ import { boxOf, componentNodes, openEmptyDesign, settledBoxOf } from "./support/
 import { componentNode, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("components can be dragged from the palette and then selected", { tag: "@prove" }, async ({ page }) => {
+test("components can be dragged from the palette and then selected", async ({ page }) => {
   await openEmptyDesign(page);
   const palette = page.getByLabel("Component palette");
   const list = page.getByRole("region", { name: "All components" });

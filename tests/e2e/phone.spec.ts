@@ -53,10 +53,8 @@ async function checkShareLink(page: Page, width: number, height: number) {
   await expect(page.getByText(/^The peak request rate/)).toBeVisible();
 }
 
-test("a share link on a phone shows four tiles and a legible diagram", { tag: "@prove" }, ({ page }) =>
-  checkShareLink(page, 390, 844),
-);
+test("a share link on a phone shows four tiles and a legible diagram", ({ page }) => checkShareLink(page, 390, 844));
 
-test("a share link works on a small phone", { tag: "@prove" }, ({ page }) => checkShareLink(page, 360, 640));
+test("a share link works on a small phone", ({ page }) => checkShareLink(page, 360, 640));
 
-test("a share link works in landscape", { tag: "@prove" }, ({ page }) => checkShareLink(page, 844, 390));
+test("a share link works in landscape", ({ page }) => checkShareLink(page, 844, 390));

@@ -5,9 +5,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("presentation mode steps through slides, and Escape returns to the editor", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("presentation mode steps through slides, and Escape returns to the editor", async ({ page }) => {
   await openTemplate(page, "URL shortener");
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: "Present" }).click();
@@ -37,7 +35,7 @@ test("presentation mode steps through slides, and Escape returns to the editor",
   await expect(title).toHaveCount(0);
 });
 
-test("frames become slides that can be reordered by mouse and keyboard", { tag: "@prove" }, async ({ page }) => {
+test("frames become slides that can be reordered by mouse and keyboard", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web -> api");

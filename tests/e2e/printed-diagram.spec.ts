@@ -3,7 +3,7 @@ import { readPdf, stripWhitespace } from "../slow/read-pdf.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a large diagram prints on a landscape page after the verdict", { tag: "@prove" }, async ({ page }, info) => {
+test("a large diagram prints on a landscape page after the verdict", async ({ page }, info) => {
   test.slow();
   await page.addInitScript(() =>
     Object.assign(window, { print: () => document.body.setAttribute("data-printed", "") }),

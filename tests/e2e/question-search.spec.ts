@@ -1,8 +1,6 @@
 import { expect, test } from "./support/test.ts";
 
-test("a question is found by its usual name in the command palette and in the start dialog", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a question is found by its usual name in the command palette and in the start dialog", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("link", { name: "Practice" })).toBeVisible();
   await page.keyboard.press("Control+K");

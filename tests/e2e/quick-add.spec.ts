@@ -50,9 +50,9 @@ test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and 
   await expect(componentNodes(page)).toHaveCount(0);
 });
 
-test("typing renames the selection, typing an amount changes its settings, and no tool stays active", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("typing renames the selection, typing an amount changes its settings, and no tool stays active", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.type("fans -> api -> pg");
   await page.keyboard.press("Enter");
@@ -88,9 +88,7 @@ test("typing renames the selection, typing an amount changes its settings, and n
   await expect(componentNodes(page)).toHaveCount(3);
 });
 
-test("typing a product name sets a plain box's type, and one undo keeps the typed name", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("typing a product name sets a plain box's type, and one undo keeps the typed name", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("r");
   await page.mouse.click(480, 300);
@@ -116,9 +114,7 @@ test("text on the canvas survives Escape and a reload, and one undo removes it",
   await expect(text).toHaveCount(0);
 });
 
-test("quick add retains its text through Escape and a reload, and Up recalls earlier entries", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("quick add retains its text through Escape and a reload, and Up recalls earlier entries", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api");
   await page.keyboard.press("Enter");
@@ -140,7 +136,7 @@ test("quick add retains its text through Escape and a reload, and Up recalls ear
   await expect(quickAddField(page)).toHaveValue("api");
 });
 
-test("quick add suggests a correction for a typo without taking focus", { tag: "@prove" }, async ({ page }) => {
+test("quick add suggests a correction for a typo without taking focus", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api -> (postgrse)");
   await page.getByRole("button", { name: "PostgreSQL?" }).click();
@@ -150,9 +146,7 @@ test("quick add suggests a correction for a typo without taking focus", { tag: "
   await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/database/);
 });
 
-test("a three-tier design takes one click, two drags, and three keystrokes with the mouse", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a three-tier design takes one click, two drags, and three keystrokes with the mouse", async ({ page }) => {
   await openEmptyDesign(page);
   const input = new InputCounter(page);
   await input.press("o");
@@ -185,9 +179,9 @@ test("the empty canvas, quick add, and its suggestions have no accessibility vio
   await expectAccessible(page, "the next component picker");
 });
 
-test("with single-key shortcuts off, any character starts quick add, and Shift+Enter changes the component type", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("with single-key shortcuts off, any character starts quick add, and Shift+Enter changes the component type", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await runCommand(page, "Single-key shortcuts");
   await page.keyboard.press("v");
@@ -204,9 +198,7 @@ test("with single-key shortcuts off, any character starts quick add, and Shift+E
   await expect(undo(page)).toHaveAccessibleName("Undo: Change Video store to Object storage");
 });
 
-test("a journey block takes several lines, and is rejected if it never reaches a caller", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a journey block takes several lines, and is rejected if it never reaches a caller", async ({ page }) => {
   await openEmptyDesign(page);
   await quickAddField(page).fill("journey Checkout: writes 60/s { app -> api; cart -> pg }");
   await page.keyboard.press("Enter");
@@ -223,7 +215,7 @@ test("a journey block takes several lines, and is rejected if it never reaches a
   await expect(quickAddField(page)).toHaveValue("journey Checkout: writes 60/s { App -> ");
 });
 
-test("long text scrolls together with its highlights", { tag: "@prove" }, async ({ page }) => {
+test("long text scrolls together with its highlights", async ({ page }) => {
   await openEmptyDesign(page);
   await quickAddField(page).fill("web -> api\n".repeat(20));
   await page.keyboard.type("api -> pg");

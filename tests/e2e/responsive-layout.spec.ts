@@ -21,9 +21,7 @@ for (const pointer of ["mouse", "finger"] as const) {
   test.describe(`with a ${pointer}`, () => {
     test.use(pointer === "finger" ? { hasTouch: true, isMobile: true } : {});
 
-    test(`no control is covered or clipped at any viewport size with a ${pointer}`, { tag: "@prove" }, async ({
-      page,
-    }) => {
+    test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
       await openTemplate(page);
       await renameDesign(page, "A design name that is much too long for the top bar of a laptop");
       await runCommand(page, "Analysis pane");
@@ -77,9 +75,9 @@ function findCoveredControls(page: Page): Promise<readonly string[]> {
   });
 }
 
-test("at 1280 × 720, the palette shows every label beside the pane, and the diagram refits around them", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("at 1280 × 720, the palette shows every label beside the pane, and the diagram refits around them", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openTemplate(page);
   const palette = page.getByRole("complementary", { name: "Component palette" });

@@ -4,9 +4,7 @@ import { componentNode, loadSlider, openTemplate, runCommand, utilization } from
 import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the inspector fills the pane, leads with the fix, and returns to the analysis", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the inspector fills the pane, leads with the fix, and returns to the analysis", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openEmptyDesign(page);
   await quickAdd(page, "users reads 3600/s -> api x2 -> database");
@@ -56,7 +54,7 @@ test("the inspector fills the pane, leads with the fix, and returns to the analy
   }
 });
 
-test("the inspector shows any selection", { tag: "@prove" }, async ({ page }) => {
+test("the inspector shows any selection", async ({ page }) => {
   await openTemplate(page);
   const inspector = inspectorPane(page);
 

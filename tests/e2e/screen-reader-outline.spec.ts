@@ -32,9 +32,9 @@ const threeTiers = [
   "PostgreSQL, relational database",
 ];
 
-test("the screen reader list follows a three-tier design as it is typed, renamed, given a rate, and grouped", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the screen reader list follows a three-tier design as it is typed, renamed, given a rate, and grouped", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await draw(page, "web->api->pg");
   await expectOutline(page, threeTiers);
@@ -99,9 +99,7 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
   });
 });
 
-test("a three-tier design can be built by keyboard from the suggested next components", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a three-tier design can be built by keyboard from the suggested next components", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("o");
   await page.keyboard.press("Enter");
@@ -125,9 +123,9 @@ test("a three-tier design can be built by keyboard from the suggested next compo
   ]);
 });
 
-test("the screen reader list includes text after a reload, and components added from the command palette", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the screen reader list includes text after a reload, and components added from the command palette", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("t");
   await page.keyboard.press("Enter");
@@ -155,9 +153,7 @@ const shop = [
   "pg # no seat is sold twice",
 ];
 
-test("the screen reader list names and navigates to every item, including offscreen ones", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the screen reader list names and navigates to every item, including offscreen ones", async ({ page }) => {
   await openEmptyDesign(page);
   await draw(page, ...shop);
   await page.keyboard.press("Control+a");

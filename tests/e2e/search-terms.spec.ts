@@ -33,9 +33,7 @@ function search(page: Page, queries: readonly string[]): Promise<readonly (reado
   }, queries);
 }
 
-test("the command palette ranks the expected result first for standard terms and former labels", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the command palette ranks the expected result first for standard terms and former labels", async ({ page }) => {
   await openTemplate(page);
   await page.keyboard.press("Control+k");
   // The guide index and the synonyms load on demand.

@@ -7,7 +7,7 @@ import { expect, test } from "./support/test.ts";
 // The selection toolbar has a component's settings only if the analysis pane is closed, as it is in a design without traffic.
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test("the selection toolbar offers common actions and covers no component", { tag: "@prove" }, async ({ page }) => {
+test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
   await openTemplate(page);
   const api = componentNode(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/utilization/);
@@ -41,7 +41,7 @@ test("the selection toolbar offers common actions and covers no component", { ta
   await expect(bar.getByRole("button", { name: "Settings" })).toHaveCount(0);
 });
 
-test("the selection toolbar aligns components and groups them in a region", { tag: "@prove" }, async ({ page }) => {
+test("the selection toolbar aligns components and groups them in a region", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "api -> redis, pg");
   await page.keyboard.press("Escape");
@@ -68,9 +68,7 @@ test("the selection toolbar aligns components and groups them in a region", { ta
   await expect(styleBar(page).getByRole("button", { name: "Container type: Frame" })).toBeVisible();
 });
 
-test("the inspector offers a type for a plain box, and can use its note as the rationale", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the inspector offers a type for a plain box, and can use its note as the rationale", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
   await page.keyboard.press("Escape");
@@ -86,9 +84,7 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   );
 });
 
-test("drawn shapes connect from inside their border, take a style, and move along an axis", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("drawn shapes connect from inside their border, take a style, and move along an axis", async ({ page }) => {
   await openEmptyDesign(page);
   await drawBox(page, "Component", { x: 200, y: 200 }, { x: 360, y: 440 }, "Edge");
   await drawBox(page, "Diamond", { x: 600, y: 360 }, { x: 760, y: 520 }, "Valid");

@@ -32,7 +32,7 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
 
 const payment = "Order service to Payment service";
 
-test("makes two calls parallel and undoes it by keyboard", { tag: "@prove" }, async ({ page }) => {
+test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
   await openCheckout(page);
   await press(page, "Tab", "Shift+S");
   await expect(call(page, /^Step 1\b/)).toBeFocused();
@@ -54,7 +54,7 @@ test("makes two calls parallel and undoes it by keyboard", { tag: "@prove" }, as
   await expect(journeyRow(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
 });
 
-test("creates a call's target in one undo step, and shrinks to fit it", { tag: "@prove" }, async ({ page }) => {
+test("creates a call's target in one undo step, and shrinks to fit it", async ({ page }) => {
   await openCheckout(page);
   await page.getByRole("radio", { name: "Sequence" }).click();
   await call(page, payment).press("a");
@@ -68,7 +68,7 @@ test("creates a call's target in one undo step, and shrinks to fit it", { tag: "
   await expect(componentNode(page, "Voucher service")).toHaveCount(0);
 });
 
-test("offers Handled by if a journey's service is deleted", { tag: "@prove" }, async ({ page }) => {
+test("offers Handled by if a journey's service is deleted", async ({ page }) => {
   await openCheckout(page);
   await componentNode(page, "Order service").click();
   await press(page, "Delete");
@@ -126,7 +126,7 @@ test("edits calls with the mouse", async ({ page }) => {
   await expect(call(page, payment)).toBeHidden();
 });
 
-test("edits a sequence by keyboard in an interview, without metrics", { tag: "@prove" }, async ({ page }) => {
+test("edits a sequence by keyboard in an interview, without metrics", async ({ page }) => {
   await startInterview(page);
   await goToPhase(page, "Design");
   await quickAdd(page, "Browsers -> lb -> api -> redis, postgres");

@@ -70,7 +70,7 @@ test("shards, replicates, and expands a database", async ({ page }) => {
   });
 });
 
-test("offers to add a nearby or connected shard or replica to the database", { tag: "@prove" }, async ({ page }) => {
+test("offers to add a nearby or connected shard or replica to the database", async ({ page }) => {
   await openEmptyDesign(page);
   await quickAdd(page, "users reads 12k/s -> api -> orders db");
   await expect.poll(() => utilization(page, "Orders DB")).toBe(214);

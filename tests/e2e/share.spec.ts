@@ -89,7 +89,7 @@ test("a share link opens an interactive design and stores nothing until the user
   }
 });
 
-test("the print view matches the HTML report and prints as text", { tag: "@prove" }, async ({ page }) => {
+test("the print view matches the HTML report and prints as text", async ({ page }) => {
   test.slow();
   await page.addInitScript(() =>
     Object.assign(window, { print: () => document.body.setAttribute("data-printed", document.title) }),
@@ -202,9 +202,7 @@ test("the shortcuts dialog links to the manual, and manual pages link to each ot
   await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();
 });
 
-test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables", async ({ page }) => {
   await openShareTab(page, "Other tools");
   await press(page, "Copy for GitHub");
   expect(await readClipboard(page)).toMatch(/^```mermaid\nflowchart LR\n.*6 × c7g.* ==>.*\n```\n$/s);
@@ -222,7 +220,7 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await expect.poll(() => readClipboard(page)).toMatch(/\nSpreader.*\t[\d.]+%\t/);
 });
 
-test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: "@prove" }, async ({ page }) => {
+test("a simulation exports as an animated GIF of at most 10 s and 5 MB", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
@@ -257,7 +255,7 @@ test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: 
   expect(bytes.length).toBeLessThan(5_000_000);
 });
 
-test("version history compares the design with another design", { tag: "@prove" }, async ({ page }) => {
+test("version history compares the design with another design", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   for (const [name, source] of Object.entries({

@@ -22,7 +22,7 @@ async function simulate(page: Page): Promise<void> {
   await expect(successChart(page)).toContainText(/req\/s, [\d,]+ offered/u, longTimeout);
 }
 
-test("a run at max speed ends with a summary and request traces", { tag: "@prove" }, async ({ page }) => {
+test("a run at max speed ends with a summary and request traces", async ({ page }) => {
   await openTemplate(page, template);
   await runCommand(page, "Simulate at max speed");
   await expect(player(page).getByRole("status")).toContainText("Simulation finished", longTimeout);
@@ -83,7 +83,7 @@ test("failing a component during a simulation raises the error rate until it rec
   });
 });
 
-test("a scenario can be edited on its timeline", { tag: "@prove" }, async ({ page }) => {
+test("a scenario can be edited on its timeline", async ({ page }) => {
   await openTemplate(page, template);
   const panel = whatIfPanel(page);
   const scenarioPanel = panel.getByRole("group", { name: "Timeline", exact: true });
@@ -162,7 +162,7 @@ async function setField(within: Locator, name: string, value: string): Promise<v
   await box.press("Enter");
 }
 
-test("a simulation supports fault injection and replay by keyboard", { tag: "@prove" }, async ({ page }) => {
+test("a simulation supports fault injection and replay by keyboard", async ({ page }) => {
   await openTemplate(page, template);
   await page.getByRole("button", { name: "Simulate", exact: true }).press("Enter");
   await expect(player(page).getByRole("button", { name: "Pause" })).toBeFocused();
@@ -186,7 +186,7 @@ test("a simulation supports fault injection and replay by keyboard", { tag: "@pr
 test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-  test("requests are not animated, and metrics still update during an outage", { tag: "@prove" }, async ({ page }) => {
+  test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
     await openTemplate(page, template);
     await simulate(page);
     await componentNode(page, "Web server A").click();

@@ -26,9 +26,7 @@ test("a three-tier design takes three taps on a tablet", async ({ page }) => {
   await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
 });
 
-test("the next component is placed below if the diagram already fills the tablet's width", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the next component is placed below if the diagram already fills the tablet's width", async ({ page }) => {
   await openEmptyDesign(page);
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
   const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
@@ -41,9 +39,7 @@ test("the next component is placed below if the diagram already fills the tablet
   expect(replica.y).toBeGreaterThan(database.y + database.height);
 });
 
-test("touch input can drag in a component, show its metrics, and open an analysis tab", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("touch input can drag in a component, show its metrics, and open an analysis tab", async ({ page }) => {
   await openTemplate(page);
   const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
   const from = await boxOf(service);
@@ -70,7 +66,7 @@ test("touch input can drag in a component, show its metrics, and open an analysi
   await expect(cost).toHaveCount(0);
 });
 
-test("a second finger cancels a drag and starts a pinch zoom", { tag: "@prove" }, async ({ page }) => {
+test("a second finger cancels a drag and starts a pinch zoom", async ({ page }) => {
   await openTemplate(page);
   const node = componentNode(page, "Redirect API");
   const readPosition = () => node.evaluate(({ style }) => style.transform);
@@ -96,7 +92,7 @@ test("a second finger cancels a drag and starts a pinch zoom", { tag: "@prove" }
   expect(Math.abs(zoomed.y - 60 - (await boxOf(node)).y)).toBeLessThan(6);
 });
 
-test("a long press on a component opens its menu", { tag: "@prove" }, async ({ page }) => {
+test("a long press on a component opens its menu", async ({ page }) => {
   await openTemplate(page);
   // Emulates Safari, which sends no contextmenu event for a long press.
   await page.evaluate(() =>
@@ -112,7 +108,7 @@ test("a long press on a component opens its menu", { tag: "@prove" }, async ({ p
   await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
 });
 
-test("a finger scrolls the list of all components, and drags one out sideways", { tag: "@prove" }, async ({ page }) => {
+test("a finger scrolls the list of all components, and drags one out sideways", async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 700 });
   await openEmptyDesign(page);
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();

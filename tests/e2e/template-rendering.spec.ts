@@ -44,7 +44,7 @@ function findLayoutProblems(): readonly string[] {
 // match.
 const titles = ["Microservices platform", "URL shortener", "Three-tier web application in two zones"];
 for (const title of sampleOf(titles, 3)) {
-  test(`${title} opens at full detail with no overlapping or truncated labels`, { tag: "@prove" }, async ({ page }) => {
+  test(`${title} opens at full detail with no overlapping or truncated labels`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
     await expect(answer(page)).toContainText("Handles");

@@ -11,9 +11,7 @@ async function pasteIntoQuickAdd(page: Page, text: string): Promise<void> {
   await pasteText(page, text);
 }
 
-test("lines pasted into quick add open in the text pane, where Tab completes and Enter doesn't", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("lines pasted into quick add open in the text pane, where Tab completes and Enter doesn't", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteIntoQuickAdd(page, "```\nweb->api x2\napi->orders db\n```");
   await expect(componentNodes(page)).toHaveCount(3);
@@ -37,9 +35,7 @@ test("lines pasted into quick add open in the text pane, where Tab completes and
   await expect(componentNode(page, "DynamoDB")).toBeAttached();
 });
 
-test("a sketch pasted on the home page keeps its wording, and a pasted edit changes it", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a sketch pasted on the home page keeps its wording, and a pasted edit changes it", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("textbox", { name: "Type components to start a new design" }).focus();
   await pasteText(page, "# Shop\napp->api x2->pg\njourney Buy: writes 5/s {\n  app->api->pg\n}");

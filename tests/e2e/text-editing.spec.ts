@@ -60,7 +60,7 @@ test("a rationale that's still being typed survives closing the tab and going to
   await expect(next.getByLabel(rationaleLabel)).toHaveValue("Without it nobody finds a link again");
 });
 
-test("Escape discards an empty note and saves one that has text", { tag: "@prove" }, async ({ page }) => {
+test("Escape discards an empty note and saves one that has text", async ({ page }) => {
   await selectComponent(page, "Redirect API");
 
   await test.step("an empty note leaves nothing to undo", async () => {
@@ -90,7 +90,7 @@ test("Escape discards an empty note and saves one that has text", { tag: "@prove
   });
 });
 
-test("the text editor continues lists and makes text bold", { tag: "@prove" }, async ({ page }) => {
+test("the text editor continues lists and makes text bold", async ({ page }) => {
   await selectComponent(page, "Redirect API");
   await page.keyboard.press("t");
   await page.keyboard.press("Enter");
@@ -105,9 +105,7 @@ test("the text editor continues lists and makes text bold", { tag: "@prove" }, a
   await expect(words.last()).toHaveCSS("font-weight", "600");
 });
 
-test("a number applies as it's typed, and invalid input stays in its field after a reload", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
   await selectComponent(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
   await openSection(page, "Capacity estimate");
@@ -125,7 +123,7 @@ test("a number applies as it's typed, and invalid input stays in its field after
   await expect(page.getByText(/^Enter a number/)).toBeHidden();
 });
 
-test("renaming supports input methods and off-screen components", { tag: "@prove" }, async ({ page, context }) => {
+test("renaming supports input methods and off-screen components", async ({ page, context }) => {
   await selectComponent(page, "Redirect API");
 
   await test.step("an off-screen component scrolls into view", async () => {

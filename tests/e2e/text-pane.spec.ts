@@ -164,7 +164,7 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(componentNode(page, "Aurora")).toBeVisible();
 });
 
-test("a changed name renames every line, or adds a component on request", { tag: "@prove" }, async ({ page }) => {
+test("a changed name renames every line, or adds a component on request", async ({ page }) => {
   await openShop(page);
   await page.keyboard.press("ArrowUp");
   await page.keyboard.type("web");
@@ -174,7 +174,7 @@ test("a changed name renames every line, or adds a component on request", { tag:
   await expect(cards(page)).toHaveCount(5);
 });
 
-test("text from an input method applies only when it's confirmed", { tag: "@prove" }, async ({ page, context }) => {
+test("text from an input method applies only when it's confirmed", async ({ page, context }) => {
   await openShop(page);
   await page.keyboard.type("shop -> ");
   const input = await context.newCDPSession(page);
@@ -187,7 +187,7 @@ test("text from an input method applies only when it's confirmed", { tag: "@prov
   await expectText(page, `${shop}shop -> 注文`);
 });
 
-test("an interview hides the guesses", { tag: "@prove" }, async ({ page }) => {
+test("an interview hides the guesses", async ({ page }) => {
   await startInterview(page);
   await goToPhase(page, "Design");
   await pressButton(page, "Menu");
@@ -199,7 +199,7 @@ test("an interview hides the guesses", { tag: "@prove" }, async ({ page }) => {
   await expect(guesses(page)).toHaveCount(0);
 });
 
-test("one user types while another edits the canvas", { tag: "@prove" }, async ({ page: ada, browser, faults }) => {
+test("one user types while another edits the canvas", async ({ page: ada, browser, faults }) => {
   const other = await browser.newContext({ reducedMotion: "reduce" });
   await collectPageErrors(other, faults);
   const ben = await other.newPage();

@@ -18,9 +18,7 @@ const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.pl
 
 const region = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
-test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", async ({ page }) => {
   await openHome(page);
   await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
   await expect(designName(page)).toHaveValue(/Hachyderm/);
@@ -80,7 +78,7 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
   await expect(remaining).toHaveCount(1);
 });
 
-test("the version history lists new risks and the change that caused them", { tag: "@prove" }, async ({ page }) => {
+test("the version history lists new risks and the change that caused them", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
@@ -92,9 +90,7 @@ test("the version history lists new risks and the change that caused them", { ta
   await expect(newRisk).toContainText("Removed: Link cache");
 });
 
-test("the top risks say that they're computing until the first analysis arrives", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the top risks say that they're computing until the first analysis arrives", async ({ page }) => {
   await page.addInitScript(() => {
     const NativeWorker = Worker;
     window.Worker = class extends NativeWorker {

@@ -40,7 +40,7 @@ async function createPen(page: Page): Promise<Stroke> {
 }
 
 for (const [device, createStroke] of Object.entries({ finger: createFinger, pen: createPen })) {
-  test(`a ${device} draws with every tool, connects, and pans`, { tag: "@prove" }, async ({ page }) => {
+  test(`a ${device} draws with every tool, connects, and pans`, async ({ page }) => {
     await openEmptyDesign(page);
     const stroke = await createStroke(page);
     const annotations = page.locator(".react-flow__node-annotation");

@@ -1,7 +1,7 @@
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a traffic warning has a fix that can be undone", { tag: "@prove" }, async ({ page }) => {
+test("a traffic warning has a fix that can be undone", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(

@@ -53,9 +53,7 @@ test("an emptied design can be restored from version history after a reload, wit
   await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
-test("versions can be opened, browsed, compared, named, and restored by keyboard", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
@@ -90,9 +88,7 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await expect(componentNode(page, "Link cache")).toHaveCount(0);
 });
 
-test("an unreadable version shows an error, and the others still compare with explained metrics", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("an unreadable version shows an error, and the others still compare with explained metrics", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Second");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(2);
@@ -112,9 +108,9 @@ test("an unreadable version shows an error, and the others still compare with ex
   await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
-test("consecutive small saves appear as one expandable version, and each change links to its component", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("consecutive small saves appear as one expandable version, and each change links to its component", async ({
+  page,
+}) => {
   await openTemplate(page);
   await test.step("the history opens from the home page, and is empty for a new design", async () => {
     await page.getByRole("button", { name: "All designs" }).click();
@@ -181,7 +177,7 @@ async function corruptSnapshot(page: Page, revision: number): Promise<void> {
   );
 }
 
-test("a comparison with large differences fits the pane", { tag: "@prove" }, async ({ page }) => {
+test("a comparison with large differences fits the pane", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openTemplate(page);
   await componentNode(page, "Link cache").click();

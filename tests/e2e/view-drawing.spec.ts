@@ -47,7 +47,7 @@ async function expectMainUnchanged(page: Page): Promise<View | undefined> {
   return stored.views[0];
 }
 
-test("drawing in a view leaves the main diagram's geometry unchanged", { tag: "@prove" }, async ({ page }) => {
+test("drawing in a view leaves the main diagram's geometry unchanged", async ({ page }) => {
   test.slow();
   await openView(page);
   const orders = componentNode(page, "Orders");
@@ -108,11 +108,7 @@ test("drawing in a view leaves the main diagram's geometry unchanged", { tag: "@
   });
 });
 
-test("participants have their own views until one follows the other", { tag: "@prove" }, async ({
-  page: ada,
-  browser,
-  faults,
-}) => {
+test("participants have their own views until one follows the other", async ({ page: ada, browser, faults }) => {
   test.slow();
   const other = await browser.newContext();
   await collectPageErrors(other, faults);

@@ -74,9 +74,7 @@ test("a journey's view has its own layout and notes, shares a new cache, and get
   expect(pagesWith("Ledger Postgres")).toEqual([true, false]);
 });
 
-test("an unsaved view grows, shrinks, and leads to the bottleneck without an edit", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("an unsaved view grows, shrinks, and leads to the bottleneck without an edit", async ({ page }) => {
   await openShop(page);
   const sessions = componentNode(page, "Sessions");
   await runCommand(page, "Sessions");
@@ -101,9 +99,7 @@ test("an unsaved view grows, shrinks, and leads to the bottleneck without an edi
   await expect(page.getByRole("button", { name: /^Undo: / })).toHaveCount(0);
 });
 
-test("nested groups open as views, which can be saved, renamed, moved, and deleted", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("nested groups open as views, which can be saved, renamed, moved, and deleted", async ({ page }) => {
   await openShop(page);
   await runCommand(page, "Collapse all groups");
   for (const name of ["Orders", "Data"]) {
@@ -142,7 +138,7 @@ test("nested groups open as views, which can be saved, renamed, moved, and delet
   await expect(openTab(page)).toHaveText("Mail 2");
 });
 
-test("a what-if view shows its answer whenever its tab is open", { tag: "@prove" }, async ({ page }) => {
+test("a what-if view shows its answer whenever its tab is open", async ({ page }) => {
   await openHome(page);
   const scenarios = [{ id: "outage", name: "Cart outage", effects: [{ type: "down", target: "cart" }] }];
   await dropFile(page, "shop.plimsoll.json", JSON.stringify({ ...groupedShop, scenarios }));
@@ -165,7 +161,7 @@ test("a what-if view shows its answer whenever its tab is open", { tag: "@prove"
   await expect(cart).not.toContainText("Down");
 });
 
-test("similar components collapse into one card as one undo step", { tag: "@prove" }, async ({ page }) => {
+test("similar components collapse into one card as one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, ["mail", "audit", "billing"].map((name) => `kafka ~> ${name} worker -> postgres`).join("\n"));
   await expect(componentNodes(page)).toHaveCount(5);

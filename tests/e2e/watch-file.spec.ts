@@ -63,9 +63,7 @@ async function callTool(name: string, args: Record<string, unknown>): Promise<vo
   expect(result).not.toMatchObject({ isError: true });
 }
 
-test("shows an MCP edit to a design file within two seconds, and saves edits back", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("shows an MCP edit to a design file within two seconds, and saves edits back", async ({ page }) => {
   const file = "shop.plimsoll.json";
   const nodes = [{ id: "api", kind: "service", name: "API" }];
   const comment = "// Reviewed in May\n";
@@ -89,7 +87,7 @@ test("shows an MCP edit to a design file within two seconds, and saves edits bac
   expect(await storedDesigns(page)).toHaveLength(1);
 });
 
-test("keeps a text file's wording and encoding in both directions", { tag: "@prove" }, async ({ page }) => {
+test("keeps a text file's wording and encoding in both directions", async ({ page }) => {
   const file = "shop.line.txt";
   const original = "\ufeff# Shop\r\nweb 1k/s  ->  api\r\napi->pg\r\n";
   write(file, original);
@@ -138,9 +136,7 @@ test("restores a component after a switch to a branch without it, a reload, and 
   expect(read(file)).toBe(mainBranch);
 });
 
-test("keeps both versions after a conflict, and never overwrites an invalid file", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("keeps both versions after a conflict, and never overwrites an invalid file", async ({ page }) => {
   const file = "shop.line.txt";
   const original = "# Shop\nweb 1k/s -> api\n";
   write(file, original);

@@ -77,9 +77,9 @@ test("a fix updates the answer and can be undone, and Escape closes the panel", 
   await expect(page.getByRole("tab", { name: "Overview" })).toBeFocused();
 });
 
-test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", async ({
+  page,
+}) => {
   test.slow();
   await openTemplate(page);
   await openSection(page, "Single points of failure");
@@ -118,9 +118,9 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   await expect(blastRadius.getByLabel("Question name")).toHaveCount(0);
 });
 
-test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", async ({
+  page,
+}) => {
   await openTemplate(page);
   await componentNode(page, "Links DB").click();
   await inspectorPane(page).getByRole("button", { name: "Rationale", exact: true }).click();

@@ -43,9 +43,9 @@ async function expectExports(page: Page, words: readonly string[]): Promise<stri
   return svg;
 }
 
-test("a whiteboard with text, colored groups, steps, and a table can be drawn by mouse and exported", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a whiteboard with text, colored groups, steps, and a table can be drawn by mouse and exported", async ({
+  page,
+}) => {
   test.slow();
   await openEmptyDesign(page);
   const card = (name: string) => componentNode(page, name);
@@ -151,7 +151,7 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
   expect(texts).toContain("Buy 1 Hold seat 2 Charge 3 Save order 4");
 });
 
-test("the AWS template exports with its zones, steps, and legend", { tag: "@prove" }, async ({ page }) => {
+test("the AWS template exports with its zones, steps, and legend", async ({ page }) => {
   await openTemplate(page, "AWS web application in two zones");
   await expectExports(page, ["Zone A", "Zone B", "Public subnets", "View a product", "5"]);
 });

@@ -5,9 +5,7 @@ import { openOutages } from "./support/what-if.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("spreads a design over three zones and shows a zone outage in five actions", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("spreads a design over three zones and shows a zone outage in five actions", async ({ page }) => {
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
@@ -31,7 +29,7 @@ test("spreads a design over three zones and shows a zone outage in five actions"
   await expect(blastRadius.getByRole("radio", { name: "Not set" })).toBeChecked();
 });
 
-test("simulates and saves the outage of a zone that isn't drawn", { tag: "@prove" }, async ({ page }) => {
+test("simulates and saves the outage of a zone that isn't drawn", async ({ page }) => {
   await openHome(page);
   const sketch = readFileSync(new URL("../support/realistic/designs/first-sketch.plimsoll.json", import.meta.url));
   await dropFile(page, "first-sketch.plimsoll.json", sketch);

@@ -6,9 +6,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("a 29-component design shows its names, status, and steps in its stored layout", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a 29-component design shows its names, status, and steps in its stored layout", async ({ page }) => {
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
@@ -71,7 +69,7 @@ test("a 29-component design shows its names, status, and steps in its stored lay
   await expect(busyNumbers).toBeVisible();
 });
 
-test("zoom to fit shows a design that is too wide for the minimum zoom", { tag: "@prove" }, async ({ page }) => {
+test("zoom to fit shows a design that is too wide for the minimum zoom", async ({ page }) => {
   const nodes = [0, 40_000].map((x) => ({ id: `n${x}`, kind: "service", position: { x, y: 0 } }));
   await openHome(page);
   await dropFile(page, "wide.plimsoll.json", JSON.stringify({ format: "plimsoll", version: 1, name: "Wide", nodes }));
