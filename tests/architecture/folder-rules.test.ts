@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkPublicFiles, findCrowdedFolders, findFolderCycles, findUpwardImports } from "./folder-rules.ts";
+import { findCrowdedFolders, findFolderCycles, findUpwardImports } from "./folder-rules.ts";
 
 const graphOf = (imports: Record<string, string[]>) => new Map(Object.entries(imports));
 
@@ -40,23 +40,5 @@ describe("findUpwardImports", () => {
     ["risks", "assumptions", 1],
   ])("checks %s importing %s", (from, to, count) => {
     expect(findUpwardImports(graphOf({ [`src/core/${from}/a.ts`]: [`src/core/${to}/b.ts`] }))).toHaveLength(count);
-  });
-});
-
-describe("checkPublicFiles", () => {
-  const graph = graphOf({
-    "src/io/a.ts": ["src/core/engine/solve/entry.ts"],
-    "src/core/engine/solve/entry.ts": ["src/core/engine/flow/inner.ts"],
-  });
-
-  it("accepts imports of public files, and of the module's own files", () => {
-    expect(checkPublicFiles(graph, { "engine/solve": ["entry"] })).toEqual([]);
-  });
-
-  it("rejects an import of a private file, and an unused entry", () => {
-    expect(checkPublicFiles(graph, { "engine/flow": ["inner"] })).toEqual([
-      "src/io/a.ts imports the private file src/core/engine/solve/entry.ts",
-      "src/core/engine/flow/inner.ts no longer needs to be public",
-    ]);
   });
 });

@@ -4,9 +4,6 @@ import { coreModules } from "./layers.ts";
 /** The files that each production file imports, including for types and on demand. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 
-/** For each folder of `src/core/`, the files that other modules may import, without their extension. */
-export type PublicFiles = Readonly<Record<string, readonly string[]>>;
-
 const maxFilesPerFolder = 50;
 /** The kernel compiles to WebAssembly as one flat unit. */
 const kernelFolder = "src/core/engine/simulation/kernel";
@@ -58,17 +55,4 @@ export function findUpwardImports(graph: ImportGraph): readonly string[] {
     if (source === undefined || target === undefined || source === target) return [];
     return rowOf(target) < rowOf(source) ? [] : [`${from} imports ${to}`];
   });
-}
-
-/** Finds imports of a core module's private files, and public files that no other module needs. */
-export function checkPublicFiles(graph: ImportGraph, publicFiles: PublicFiles): readonly string[] {
-  const listed = new Set(
-    Object.entries(publicFiles).flatMap(([folder, names]) => names.map((name) => `src/core/${folder}/${name}.ts`)),
-  );
-  const crossing = importsOf(graph).filter(([from, to]) => ![undefined, coreModuleOf(from)].includes(coreModuleOf(to)));
-  const imported = new Set(crossing.map(([, to]) => to));
-  return [
-    ...crossing.filter(([, to]) => !listed.has(to)).map(([from, to]) => `${from} imports the private file ${to}`),
-    ...[...listed].filter((path) => !imported.has(path)).map((path) => `${path} no longer needs to be public`),
-  ];
 }

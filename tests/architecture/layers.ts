@@ -17,7 +17,7 @@ export interface Layer {
   readonly runsOnNode?: true;
 }
 
-/** A module of `src/core/` may import only earlier rows, and only their files that `public-files.json` lists. */
+/** A module of `src/core/` may import only earlier rows. */
 export const coreModules: readonly (readonly string[])[] = [
   ["util"],
   ["design", "engine"],

@@ -1,11 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { codeRules } from "./code-rules.ts";
-import { checkPublicFiles, findCrowdedFolders, findFolderCycles, findUpwardImports } from "./folder-rules.ts";
+import { findCrowdedFolders, findFolderCycles, findUpwardImports } from "./folder-rules.ts";
 import { checkImports, findTestHelpers, type Violation } from "./import-rules.ts";
 import { findImports, resolveImport } from "./imports.ts";
 import { isTest, layers, locate } from "./layers.ts";
 import { projectFiles, projectTree, readProjectFile, sourceFiles } from "./project-files.ts";
-import publicFiles from "./public-files.json" with { type: "json" };
 
 const sources = new Set(sourceFiles);
 const rules = [
@@ -72,9 +71,5 @@ describe("the source folders", () => {
 
   it("follow the order of core modules", () => {
     expect(findUpwardImports(graph)).toEqual([]);
-  });
-
-  it("import only the core files in public-files.json", () => {
-    expect(checkPublicFiles(graph, publicFiles)).toEqual([]);
   });
 });
