@@ -4,6 +4,8 @@ import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { whiteboardDesign } from "../design/styled-designs.ts";
 
@@ -51,13 +53,24 @@ export function hostileDesign(name: string): Design {
   };
 }
 
-export function reportOf(design: Design): AnalysisReport {
+/**
+ * Returns the full report at peak load. Test files in a worker share modules, so each template and realistic design is
+ * solved once for all of them. A test of determinism or caching must compute its own report.
+ */
+export const reportOf = memoize((design: Design): AnalysisReport => {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   return fullReportAt(prepared.value, catalog, 1);
+});
+
+const openedTemplates = new Map<string, Promise<Design>>();
+
+/** Returns the same object to every test, so that they share its results. */
+export function templateDesign(id: string): Promise<Design> {
+  return getOrCreate(openedTemplates, id, () => openTemplate(id));
 }
 
-export async function templateDesign(id: string): Promise<Design> {
+async function openTemplate(id: string): Promise<Design> {
   const template = templates.find((candidate) => candidate.id === id);
   if (template === undefined) throw new Error(`Template ${id} not found`);
   const read = readDesignFile(await template.load(), kindDirectory);
