@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { client, type DesignText } from "#tests/models/design-reports.ts";
+import { client, type DesignText, reportOf } from "#tests/models/design-reports.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/record-visit.ts";
 import gateway from "./definition.ts";
@@ -35,4 +35,10 @@ testRules("websocket-gateway", {
     evidence: { connections: 30_000, maxConnections: 20_000 },
     silent: gatewayDesign(1300),
   },
+});
+
+test("says that a fifth of 25,000 clients can't connect if 20,000 fit", () => {
+  const { risks } = reportOf(gatewayDesign(2500)).report;
+  const risk = risks.find(({ rule }) => rule === "websocket.connection-limit");
+  expect(risk?.impact).toContain("20% of the clients can't connect");
 });

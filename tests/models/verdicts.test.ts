@@ -137,3 +137,18 @@ describe("bottleneck attribution with blocking I/O", () => {
     expect(node("web").waitsFor).toBeNull();
   });
 });
+
+describe("the budget", () => {
+  const design = singleService(20, serves(10));
+
+  it.each([
+    { spare: 0.01, passed: true },
+    { spare: 0, passed: true },
+    { spare: -0.01, passed: false },
+  ])("has no tolerance: $spare dollars to spare", ({ spare, passed }) => {
+    const cost = reportOf(design).report.cost.monthlyTotal ?? 0;
+    expect(cost).toBeGreaterThan(1);
+    const { verdict } = reportOf({ ...design, requirements: { monthlyBudget: cost + spare } }).report;
+    expect(verdict).toMatchObject({ passed, slos: [{ type: "budget", met: passed }] });
+  });
+});
