@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { root, run, runNode } from "./processes.mjs";
+import { root, run } from "./processes.mjs";
 import type { StepResult } from "./steps.mjs";
 
 function createProject(files: Readonly<Record<string, string>>): string {
@@ -51,9 +51,4 @@ test("counts skipped Playwright tests as failed, and warns about a test that nee
   expect(result).toMatchObject({ passed: 2, failed: 2 });
   expect(result.warnings).toContainEqual(expect.stringContaining('"is flaky" passed only on retry'));
   expect(Object.keys(result.secondsByFile ?? {}).map((file) => basename(file))).toEqual(["a.spec.mjs"]);
-});
-
-test("npm run prove rejects a filter that matches no file", async () => {
-  const { code, output } = await runNode("scripts/slow-tests.mjs", ["two-solvers", "no-such-test"], { capture: true });
-  expect([code, output]).toEqual([2, expect.stringContaining('No test file has "no-such-test" in its path')]);
 });

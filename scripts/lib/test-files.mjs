@@ -1,18 +1,36 @@
-import { readdirSync } from "node:fs";
-import { join, sep } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
 import { root } from "./processes.mjs";
 
 const folders = ["src", "component-library", "scripts", "tests"];
 
-/** @returns {string[]} every Vitest and Playwright test file, relative to the root */
-export function listTestFiles() {
+/**
+ * Lists the Vitest and Playwright files whose path contains any of the filters, or all of them if there are none.
+ *
+ * @param {readonly string[]} [filters] paths, or parts of paths
+ * @returns {string[]} paths relative to the root
+ */
+export function listTestFiles(filters = []) {
+  const parts = filters.map(toPathPart);
   return folders
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map(
         (path) => `${folder}/${path.replaceAll(sep, "/")}`,
       ),
     )
-    .filter((path) => /\.test\.tsx?$/.test(path) || isE2eTest(path));
+    .filter((path) => /\.test\.tsx?$/.test(path) || isE2eTest(path))
+    .filter((path) => parts.length === 0 || parts.some((part) => path.includes(part)));
+}
+
+/**
+ * @param {string} filter
+ * @returns {string}
+ */
+function toPathPart(filter) {
+  // npm runs scripts in the root, and sets INIT_CWD to the folder where the user typed the command.
+  const path = resolve(process.env["INIT_CWD"] ?? root, filter);
+  const part = existsSync(path) ? relative(root, path) : filter;
+  return part.replaceAll(sep, "/");
 }
 
 /** @param {string} path */
