@@ -1,3 +1,4 @@
+# Runs the same tests as .ci/run, in parallel jobs.
 name: CI
 
 on:
@@ -19,25 +20,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - node: 20 # The oldest supported version.
-            command: .ci/run
-          - node: lts/*
-            command: npm test
-    runs-on: ubuntu-24.04
-    timeout-minutes: 75
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
-          check-latest: true
-          cache: npm
-      # .ci/run installs system packages only as root. Chromium itself comes from the lock file.
-      - name: Install Redis, OpenSSL, and Chromium's libraries and fallback font
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends redis-server openssl libnss3 libnspr4 libexpat1 fonts-dejavu-core
-      - run: ${{ matrix.command }}
+        node: ["20", lts/*] # The oldest supported version, and the newest.
+    uses: ./.github/workflows/run.yml
+    with:
+      node: ${{ matrix.node }}
+      command: npm test
+
+  slow:
+    name: Slow tests ${{ matrix.shard }}
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/4, 2/4, 3/4, 4/4]
+    uses: ./.github/workflows/run.yml
+    with:
+      command: npm run test:slow -- --shard ${{ matrix.shard }}

@@ -27,8 +27,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - run: node scripts/install.mjs
-      - run: npx vite build
+      - run: npm run build
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
