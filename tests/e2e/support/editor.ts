@@ -44,7 +44,9 @@ export async function utilization(page: Page, name: string): Promise<number> {
     const labelId = element.getAttribute("aria-labelledby");
     return labelId === null ? "" : document.getElementById(labelId)?.textContent;
   });
-  return Number(/utilization ([\d.,]+)%/u.exec(accessibleName ?? "")?.[1]?.replaceAll(",", "") ?? Number.NaN);
+  // A what-if answer labels the card "171% util".
+  const percent = /(?<=utilization )[\d.,]+(?=%)|[\d.,]+(?=% util\b)/u.exec(accessibleName ?? "")?.[0];
+  return Number(percent?.replaceAll(",", "") ?? Number.NaN);
 }
 
 export function loadSlider(page: Page): Locator {
